@@ -12,10 +12,6 @@
         <translation>Zustandsprüfungen brauchen kein Token. Mit einem vergleicht Rollcall auch Mitgliederlisten, Konfiguration, Schema und Plugins der Knoten.</translation>
     </message>
     <message>
-        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
-        <translation>Fügen Sie das Konto unter System Console &gt; User Management &gt; Delegated Granular Administration (vor Version 10 System Roles) der Rolle Viewer hinzu. Dafür ist eine Enterprise-Lizenz nötig.</translation>
-    </message>
-    <message>
         <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
         <translation>Zustandsprüfungen brauchen keine Zugangsdaten. Mit ihnen vergleicht Rollcall auch die Versionen der Knoten.</translation>
     </message>
@@ -97,6 +93,91 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>Schalten Sie sie unter System Console &gt; Environment &gt; Performance Monitoring ein. Dafür ist eine Enterprise-Lizenz nötig. Öffnen Sie dann ihren Port auf jedem Knoten, aber nur für diesen Rechner, denn er verlangt keine Anmeldung.</translation>
     </message>
+    <message>
+        <source>Or run this on the container&apos;s host:</source>
+        <translation>Oder führen Sie dies auf dem Host des Containers aus:</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after step 1 and mmctl auth login:</source>
+        <translation>1. Aktivieren Sie System Console &gt; Integrations &gt; Bot Accounts.
+2. Legen Sie in einem Team unter Integrations &gt; Bot Accounts den Bot „rollcall“ an und kopieren Sie sein Token.
+3. %1
+Oder nach Schritt 1 und mmctl auth login:</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence; without one, give it the role System Admin.</source>
+        <translation>Fügen Sie das Konto unter System Console &gt; User Management &gt; Delegated Granular Administration (vor Version 10 System Roles) der Rolle Viewer hinzu. Dafür ist eine Enterprise-Lizenz nötig; geben Sie ihm sonst die Rolle System Admin.</translation>
+    </message>
+    <message>
+        <source>Every ten minutes, and when posting is in doubt, the token&apos;s account posts a message with a small file and deletes it. Mattermost keeps deleted ones: about 144 of each a day.
+1. In a team, choose Invite People, and add that account, such as the bot &quot;rollcall&quot;.
+2. Create a public channel for it. Enter both names as they appear in the channel&apos;s address.</source>
+        <translation>Alle zehn Minuten und im Zweifelsfall sendet das Konto des Tokens eine Nachricht mit einer kleinen Datei und löscht sie. Mattermost behält Gelöschtes: je etwa 144 am Tag.
+1. Wählen Sie in einem Team Invite People und fügen Sie dieses Konto hinzu, etwa den Bot „rollcall“.
+2. Legen Sie dafür einen öffentlichen Kanal an. Geben Sie beide Namen so ein, wie sie in der Adresse des Kanals stehen.</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>Geben Sie dem Konto die Rolle System Admin. Ohne Lizenz gibt es keine Leserolle; schützen Sie sein Token daher wie ein Administratorpasswort.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
+        <translation>Zustandsprüfungen brauchen kein Token. Mit einem liest Rollcall auch Einstellungen, Plugins und Log. Dieser Server hat keine Lizenz, daher funktioniert nur das Token eines System Admin.</translation>
+    </message>
+</context>
+<context>
+    <name>AccessLogForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Zustimmen und testen</translation>
+    </message>
+    <message>
+        <source>The log is on this computer</source>
+        <translation>Das Log liegt auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>Optional: Rollcall sucht danach</translation>
+    </message>
+    <message>
+        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
+        <translation>Rollcall zählt die Anfragen im Log von nginx, HAProxy, Apache oder Caddy. Es speichert keine Adressen, Namen oder Parameter.</translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation>Öffentliche Adresse</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>Die Adresse, die Benutzer aufrufen. Gibt es ein Token, wird es auch dorthin gesendet.</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>Login des Proxys</translation>
+    </message>
+    <message>
+        <source>Log file</source>
+        <translation>Logdatei</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Container</translation>
+    </message>
+    <message>
+        <source>Read-only commands, run over ssh, if need be with sudo</source>
+        <translation>Lesende Befehle über ssh, notfalls mit sudo</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>Geben Sie den vollständigen Pfad eines Logs ein, das Sie lesen dürfen. Dafür ist meist die Gruppe adm nötig.</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Geben Sie etwas ein wie %1</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -170,6 +251,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>Dies ist eine Demo. Lösen Sie im Menü eine Störung aus oder proben Sie in der Anleitung ein Upgrade.</translation>
+    </message>
+    <message>
+        <source>One Free Mattermost Server</source>
+        <translation>Ein kostenloser Mattermost-Server</translation>
     </message>
 </context>
 <context>
@@ -307,6 +392,29 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Not read in %1: %2</source>
         <translation>In %1 nicht gelesen: %2</translation>
+    </message>
+</context>
+<context>
+    <name>CanaryForm</name>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>Its name, or the address of the channel</source>
+        <translation>Sein Name oder die Adresse des Kanals</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>The Same as Commands</source>
+        <translation>Dasselbe als Befehle</translation>
+    </message>
+    <message>
+        <source>Enter the team and the channel.</source>
+        <translation>Geben Sie Team und Kanal ein.</translation>
     </message>
 </context>
 <context>
@@ -1858,6 +1966,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Password</source>
         <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Test post</source>
+        <translation>Testnachricht</translation>
     </message>
 </context>
 <context>
@@ -3673,6 +3785,22 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Enter only the user&apos;s name, and a number for the port.</source>
         <translation>Geben Sie nur den Benutzernamen ein, und als Port eine Zahl.</translation>
     </message>
+    <message>
+        <source>Container</source>
+        <translation>Container</translation>
+    </message>
+    <message>
+        <source>Only with Docker: its name, or its service in Compose</source>
+        <translation>Nur mit Docker: sein Name oder sein Dienst in Compose</translation>
+    </message>
+    <message>
+        <source>Compose files</source>
+        <translation>Compose-Dateien</translation>
+    </message>
+    <message>
+        <source>Only with Compose: full paths, with commas between them</source>
+        <translation>Nur mit Compose: vollständige Pfade, durch Kommas getrennt</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4576,6 +4704,54 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Waiting for %1…</source>
         <translation>Warten auf %1 …</translation>
     </message>
+    <message>
+        <source>Needs a channel to post in</source>
+        <translation>Braucht einen Kanal zum Senden</translation>
+    </message>
+    <message>
+        <source>No test post has arrived</source>
+        <translation>Keine Testnachricht ist angekommen</translation>
+    </message>
+    <message>
+        <source>Posts in %1/%2</source>
+        <translation>Sendet in %1/%2</translation>
+    </message>
+    <message>
+        <source>Needs ssh to the proxy, or a local file</source>
+        <translation>Braucht ssh zum Proxy oder eine lokale Datei</translation>
+    </message>
+    <message>
+        <source>Read and understood</source>
+        <translation>Gelesen und verstanden</translation>
+    </message>
+    <message>
+        <source>Needs a login</source>
+        <translation>Braucht eine Anmeldung</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>Canary</translation>
+    </message>
+    <message>
+        <source>Access log</source>
+        <translation>Zugriffslog</translation>
+    </message>
+    <message>
+        <source>Settings, plugins, jobs and the log</source>
+        <translation>Einstellungen, Plugins, Jobs und das Log</translation>
+    </message>
+    <message>
+        <source>Whether posting works, even when nobody posts</source>
+        <translation>Ob das Senden funktioniert, auch wenn niemand schreibt</translation>
+    </message>
+    <message>
+        <source>Which requests of users succeed or fail</source>
+        <translation>Welche Anfragen der Benutzer gelingen oder scheitern</translation>
+    </message>
+    <message>
+        <source>Whether users reach the server</source>
+        <translation>Ob Benutzer den Server erreichen</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4774,6 +4950,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>%1 % CPU</source>
         <translation>%1 % CPU</translation>
+    </message>
+    <message>
+        <source>Answers in %1</source>
+        <translation>Antwortet in %1</translation>
     </message>
 </context>
 <context>
@@ -16427,6 +16607,45 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>requests to the portals fail</source>
         <translation>Anfragen an die Portale schlagen fehl</translation>
     </message>
+    <message>
+        <source>the access log shows that users gave up waiting for an answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the access log shows HTTP {status} for the last failed attempt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer the proxy.</source>
+        <translation>
+            <numerusform>{nodes} antwortet dem Proxy nicht.</numerusform>
+            <numerusform>{nodes} antworten dem Proxy nicht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Since the change, at the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: the last attempt failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: its usual requests have stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
+        <translation>Machen Sie das Konto des Tokens zum System Admin. Ohne Lizenz gibt es keine Leserolle.</translation>
+    </message>
+    <message>
+        <source>{loss} since the change on {nodes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>they need a licence</source>
+        <translation>sie brauchen eine Lizenz</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -16760,6 +16979,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Check Again</source>
         <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>This server fails some checks.</source>
+        <translation>Dieser Server besteht einige Prüfungen nicht.</translation>
+    </message>
+    <message>
+        <source>No check for a single server failed, but some need a look.</source>
+        <translation>Keine Prüfung für einen Einzelserver ist fehlgeschlagen, aber einige sollten Sie ansehen.</translation>
+    </message>
+    <message>
+        <source>All checks for a single server passed.</source>
+        <translation>Alle Prüfungen für einen Einzelserver sind bestanden.</translation>
     </message>
 </context>
 <context>
@@ -17237,6 +17468,41 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
             <numerusform>Befunde: %n Problem</numerusform>
             <numerusform>Befunde: %n Probleme</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CanaryTrial</name>
+    <message>
+        <source>Nothing was posted: the token is missing, or needs your consent</source>
+        <translation>Nichts gesendet: Das Token fehlt oder braucht Ihre Zustimmung</translation>
+    </message>
+    <message>
+        <source>The account lacks the permission %1</source>
+        <translation>Dem Konto fehlt die Berechtigung %1</translation>
+    </message>
+    <message>
+        <source>The account is in no team of that name</source>
+        <translation>Das Konto ist in keinem Team dieses Namens</translation>
+    </message>
+    <message>
+        <source>The team has no channel of that name</source>
+        <translation>Das Team hat keinen Kanal dieses Namens</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The message arrived</source>
+        <translation>Die Nachricht ist angekommen</translation>
+    </message>
+    <message>
+        <source>The message did not arrive</source>
+        <translation>Die Nachricht ist nicht angekommen</translation>
+    </message>
+    <message>
+        <source>Check the steps above, and that you can post a file in that channel yourself.</source>
+        <translation>Prüfen Sie die Schritte oben und ob Sie selbst eine Datei in diesen Kanal senden können.</translation>
     </message>
 </context>
 <context>
@@ -22115,6 +22381,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>No credentials are stored. You can add them later in Setup.</source>
         <translation>Es werden keine Zugangsdaten gespeichert. Sie können sie später unter „Einrichtung“ ergänzen.</translation>
     </message>
+    <message>
+        <source>One %1 server without a licence.</source>
+        <translation>Ein %1-Server ohne Lizenz.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupForm</name>
@@ -22158,10 +22428,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
 <context>
     <name>rollcall::SetupPage</name>
     <message>
-        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
-        <translation>Token, Metriken, Proxy, Datenbank, PostgreSQL, ssh, Alarme, Kanäle, Chat, Slack, E-Mail, Webhook, Heartbeat, Rekorder, Secrets, nicht geprüft</translation>
-    </message>
-    <message>
         <source>What Rollcall can see</source>
         <translation>Was Rollcall sehen kann</translation>
     </message>
@@ -22200,6 +22466,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Setup</source>
         <translation>Einrichtung</translation>
+    </message>
+    <message>
+        <source>token, canary, access log, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>Token, Canary, Zugriffslog, Metriken, Proxy, Datenbank, PostgreSQL, ssh, Alarme, Kanäle, Chat, Slack, E-Mail, Webhook, Heartbeat, Rekorder, Secrets, nicht geprüft</translation>
     </message>
 </context>
 <context>
@@ -23068,6 +23338,42 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Succeeded, last %1 min</source>
         <translation>Erfolgreich, letzte %1 min</translation>
+    </message>
+    <message>
+        <source>Last worked</source>
+        <translation>Letzter Erfolg</translation>
+    </message>
+    <message>
+        <source>Seen in</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>Zugriffsprotokoll</translation>
+    </message>
+    <message>
+        <source>metrics</source>
+        <translation>Metriken</translation>
+    </message>
+    <message>
+        <source>test post</source>
+        <translation>Testnachricht</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>The requests of users are not seen right now. Setup lists the ways to see them.</source>
+        <translation>Die Anfragen der Benutzer sind gerade nicht sichtbar. Die Einrichtung nennt die Wege dazu.</translation>
+    </message>
+    <message>
+        <source>No attempt seen in the last hour: %1.</source>
+        <translation>In der letzten Stunde kein Versuch gesehen: %1.</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Letzte Stunde</translation>
     </message>
 </context>
 <context>

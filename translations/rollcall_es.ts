@@ -12,10 +12,6 @@
         <translation>Las comprobaciones de estado no necesitan token. Con uno, Rollcall también compara las listas de miembros, la configuración, el esquema y los plugins de los nodos.</translation>
     </message>
     <message>
-        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
-        <translation>Añada la cuenta al rol Viewer en System Console &gt; User Management &gt; Delegated Granular Administration (System Roles antes de la versión 10). Requiere una licencia Enterprise.</translation>
-    </message>
-    <message>
         <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
         <translation>Las comprobaciones de estado no necesitan credenciales. Con ellas, Rollcall también compara las versiones de los nodos.</translation>
     </message>
@@ -97,6 +93,91 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>Actívelas en System Console &gt; Environment &gt; Performance Monitoring. Hace falta una licencia Enterprise. Después abra su puerto en cada nodo, pero solo a este equipo, porque no pide credenciales.</translation>
     </message>
+    <message>
+        <source>Or run this on the container&apos;s host:</source>
+        <translation>O ejecute esto en el host del contenedor:</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after step 1 and mmctl auth login:</source>
+        <translation>1. Active System Console &gt; Integrations &gt; Bot Accounts.
+2. En un equipo, añada el bot «rollcall» en Integrations &gt; Bot Accounts y copie su token.
+3. %1
+O bien, tras el paso 1 y mmctl auth login:</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence; without one, give it the role System Admin.</source>
+        <translation>Añada la cuenta al rol Viewer en System Console &gt; User Management &gt; Delegated Granular Administration (System Roles antes de la versión 10). Requiere una licencia Enterprise; sin ella, asígnele el rol System Admin.</translation>
+    </message>
+    <message>
+        <source>Every ten minutes, and when posting is in doubt, the token&apos;s account posts a message with a small file and deletes it. Mattermost keeps deleted ones: about 144 of each a day.
+1. In a team, choose Invite People, and add that account, such as the bot &quot;rollcall&quot;.
+2. Create a public channel for it. Enter both names as they appear in the channel&apos;s address.</source>
+        <translation>Cada diez minutos, y en caso de duda, la cuenta del token publica un mensaje con un archivo pequeño y lo elimina. Mattermost conserva lo eliminado: unos 144 de cada uno al día.
+1. En un equipo, elija Invite People y añada esa cuenta, por ejemplo el bot «rollcall».
+2. Cree un canal público para ella. Introduzca ambos nombres como aparecen en la dirección del canal.</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>Asigne a la cuenta el rol System Admin. Sin licencia no hay rol de solo lectura, así que proteja su token como una contraseña de administrador.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
+        <translation>Las comprobaciones de estado no necesitan token. Con uno, Rollcall también lee los ajustes, los plugins y el registro. Este servidor no tiene licencia, así que solo sirve el token de un System Admin.</translation>
+    </message>
+</context>
+<context>
+    <name>AccessLogForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Autorizar y probar</translation>
+    </message>
+    <message>
+        <source>The log is on this computer</source>
+        <translation>El registro está en este equipo</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>Opcional: Rollcall lo busca</translation>
+    </message>
+    <message>
+        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
+        <translation>Rollcall cuenta las solicitudes en el registro de nginx, HAProxy, Apache o Caddy. No guarda direcciones, nombres ni parámetros.</translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation>Dirección pública</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>La dirección que abren los usuarios. Si hay un token, también se envía allí.</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>Acceso al proxy</translation>
+    </message>
+    <message>
+        <source>Log file</source>
+        <translation>Archivo de registro</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>Read-only commands, run over ssh, if need be with sudo</source>
+        <translation>Comandos de solo lectura por ssh, con sudo si hace falta</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>Introduzca la ruta completa de un registro que pueda leer. Suele requerir el grupo adm.</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Introduzca algo como %1</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -170,6 +251,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>Esto es una demostración. Rompa algo en el menú Fallos o ensaye una actualización en la Guía.</translation>
+    </message>
+    <message>
+        <source>One Free Mattermost Server</source>
+        <translation>Un servidor Mattermost gratuito</translation>
     </message>
 </context>
 <context>
@@ -307,6 +392,29 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Not read in %1: %2</source>
         <translation>Sin leer en %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>CanaryForm</name>
+    <message>
+        <source>Team</source>
+        <translation>Equipo</translation>
+    </message>
+    <message>
+        <source>Its name, or the address of the channel</source>
+        <translation>Su nombre, o la dirección del canal</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Canal</translation>
+    </message>
+    <message>
+        <source>The Same as Commands</source>
+        <translation>Lo mismo con comandos</translation>
+    </message>
+    <message>
+        <source>Enter the team and the channel.</source>
+        <translation>Introduzca el equipo y el canal.</translation>
     </message>
 </context>
 <context>
@@ -1858,6 +1966,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Password</source>
         <translation>Contraseña</translation>
+    </message>
+    <message>
+        <source>Test post</source>
+        <translation>Mensaje de prueba</translation>
     </message>
 </context>
 <context>
@@ -3673,6 +3785,22 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Enter only the user&apos;s name, and a number for the port.</source>
         <translation>Escriba solo el nombre del usuario, y un número para el puerto.</translation>
     </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>Only with Docker: its name, or its service in Compose</source>
+        <translation>Solo con Docker: su nombre, o su servicio en Compose</translation>
+    </message>
+    <message>
+        <source>Compose files</source>
+        <translation>Archivos de Compose</translation>
+    </message>
+    <message>
+        <source>Only with Compose: full paths, with commas between them</source>
+        <translation>Solo con Compose: rutas completas, separadas por comas</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4576,6 +4704,54 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Waiting for %1…</source>
         <translation>En espera: %1…</translation>
     </message>
+    <message>
+        <source>Needs a channel to post in</source>
+        <translation>Necesita un canal donde publicar</translation>
+    </message>
+    <message>
+        <source>No test post has arrived</source>
+        <translation>No ha llegado ningún mensaje de prueba</translation>
+    </message>
+    <message>
+        <source>Posts in %1/%2</source>
+        <translation>Publica en %1/%2</translation>
+    </message>
+    <message>
+        <source>Needs ssh to the proxy, or a local file</source>
+        <translation>Necesita ssh al proxy o un archivo local</translation>
+    </message>
+    <message>
+        <source>Read and understood</source>
+        <translation>Leído y reconocido</translation>
+    </message>
+    <message>
+        <source>Needs a login</source>
+        <translation>Necesita un inicio de sesión</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>Canary</translation>
+    </message>
+    <message>
+        <source>Access log</source>
+        <translation>Registro de acceso</translation>
+    </message>
+    <message>
+        <source>Settings, plugins, jobs and the log</source>
+        <translation>Ajustes, plugins, tareas y el registro</translation>
+    </message>
+    <message>
+        <source>Whether posting works, even when nobody posts</source>
+        <translation>Si se puede publicar, aunque nadie publique</translation>
+    </message>
+    <message>
+        <source>Which requests of users succeed or fail</source>
+        <translation>Qué solicitudes de los usuarios funcionan o fallan</translation>
+    </message>
+    <message>
+        <source>Whether users reach the server</source>
+        <translation>Si los usuarios llegan al servidor</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4774,6 +4950,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>%1 % CPU</source>
         <translation>%1 % de CPU</translation>
+    </message>
+    <message>
+        <source>Answers in %1</source>
+        <translation>Responde en %1</translation>
     </message>
 </context>
 <context>
@@ -16427,6 +16607,45 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>requests to the portals fail</source>
         <translation>falla el acceso a los portales</translation>
     </message>
+    <message>
+        <source>the access log shows that users gave up waiting for an answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the access log shows HTTP {status} for the last failed attempt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer the proxy.</source>
+        <translation>
+            <numerusform>{nodes} no responde al proxy.</numerusform>
+            <numerusform>{nodes} no responden al proxy.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Since the change, at the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: the last attempt failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: its usual requests have stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
+        <translation>Convierta la cuenta del token en System Admin. Sin licencia no hay rol de solo lectura.</translation>
+    </message>
+    <message>
+        <source>{loss} since the change on {nodes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>they need a licence</source>
+        <translation>necesitan una licencia</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -16760,6 +16979,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Check Again</source>
         <translation>Volver a comprobar</translation>
+    </message>
+    <message>
+        <source>This server fails some checks.</source>
+        <translation>Este servidor no supera algunas comprobaciones.</translation>
+    </message>
+    <message>
+        <source>No check for a single server failed, but some need a look.</source>
+        <translation>No falló ninguna comprobación para un servidor único, pero conviene revisar algunas.</translation>
+    </message>
+    <message>
+        <source>All checks for a single server passed.</source>
+        <translation>Se superaron todas las comprobaciones para un servidor único.</translation>
     </message>
 </context>
 <context>
@@ -17237,6 +17468,41 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
             <numerusform>Hallazgos: %n problema</numerusform>
             <numerusform>Hallazgos: %n problemas</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CanaryTrial</name>
+    <message>
+        <source>Nothing was posted: the token is missing, or needs your consent</source>
+        <translation>No se publicó nada: falta el token o necesita su consentimiento</translation>
+    </message>
+    <message>
+        <source>The account lacks the permission %1</source>
+        <translation>A la cuenta le falta el permiso %1</translation>
+    </message>
+    <message>
+        <source>The account is in no team of that name</source>
+        <translation>La cuenta no está en ningún equipo con ese nombre</translation>
+    </message>
+    <message>
+        <source>The team has no channel of that name</source>
+        <translation>El equipo no tiene ningún canal con ese nombre</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The message arrived</source>
+        <translation>El mensaje llegó</translation>
+    </message>
+    <message>
+        <source>The message did not arrive</source>
+        <translation>El mensaje no llegó</translation>
+    </message>
+    <message>
+        <source>Check the steps above, and that you can post a file in that channel yourself.</source>
+        <translation>Revise los pasos anteriores y compruebe que usted puede publicar un archivo en ese canal.</translation>
     </message>
 </context>
 <context>
@@ -22115,6 +22381,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>No credentials are stored. You can add them later in Setup.</source>
         <translation>No se guardan credenciales. Puede añadirlas más tarde en Accesos.</translation>
     </message>
+    <message>
+        <source>One %1 server without a licence.</source>
+        <translation>Un servidor %1 sin licencia.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupForm</name>
@@ -22158,10 +22428,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
 <context>
     <name>rollcall::SetupPage</name>
     <message>
-        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
-        <translation>token, métricas, proxy, base de datos, PostgreSQL, ssh, alertas, canales, chat, Slack, correo, webhook, latido, grabador, secretos, sin comprobar</translation>
-    </message>
-    <message>
         <source>What Rollcall can see</source>
         <translation>Lo que Rollcall puede ver</translation>
     </message>
@@ -22200,6 +22466,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Setup</source>
         <translation>Accesos</translation>
+    </message>
+    <message>
+        <source>token, canary, access log, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>token, canary, registro de acceso, métricas, proxy, base de datos, PostgreSQL, ssh, alertas, canales, chat, Slack, correo, webhook, latido, grabador, secretos, sin comprobar</translation>
     </message>
 </context>
 <context>
@@ -23068,6 +23338,42 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Succeeded, last %1 min</source>
         <translation>Con éxito, últimos %1 min</translation>
+    </message>
+    <message>
+        <source>Last worked</source>
+        <translation>Último éxito</translation>
+    </message>
+    <message>
+        <source>Seen in</source>
+        <translation>Visto en</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>registro de acceso</translation>
+    </message>
+    <message>
+        <source>metrics</source>
+        <translation>métricas</translation>
+    </message>
+    <message>
+        <source>test post</source>
+        <translation>mensaje de prueba</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>hace %1</translation>
+    </message>
+    <message>
+        <source>The requests of users are not seen right now. Setup lists the ways to see them.</source>
+        <translation>Ahora no se ven las solicitudes de los usuarios. Accesos indica cómo verlas.</translation>
+    </message>
+    <message>
+        <source>No attempt seen in the last hour: %1.</source>
+        <translation>Ningún intento visto en la última hora: %1.</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Última hora</translation>
     </message>
 </context>
 <context>

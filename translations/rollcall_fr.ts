@@ -12,10 +12,6 @@
         <translation>Les contrôles de santé n’exigent pas de jeton. Avec un jeton, Rollcall compare aussi les listes de membres, la configuration, le schéma et les plugins des nœuds.</translation>
     </message>
     <message>
-        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
-        <translation>Attribuez au compte le rôle Viewer dans System Console &gt; User Management &gt; Delegated Granular Administration (System Roles avant la version 10). Une licence Enterprise est requise.</translation>
-    </message>
-    <message>
         <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
         <translation>Les contrôles de santé n’exigent pas d’identifiants. S’il en a, Rollcall compare aussi les versions des nœuds.</translation>
     </message>
@@ -97,6 +93,91 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>Activez-les dans System Console &gt; Environment &gt; Performance Monitoring. Il faut une licence Enterprise. Ouvrez ensuite leur port sur chaque nœud, mais à ce seul ordinateur, car il ne demande aucune authentification.</translation>
     </message>
+    <message>
+        <source>Or run this on the container&apos;s host:</source>
+        <translation>Ou exécutez ceci sur l’hôte du conteneur :</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after step 1 and mmctl auth login:</source>
+        <translation>1. Activez System Console &gt; Integrations &gt; Bot Accounts.
+2. Dans une équipe, ajoutez le bot « rollcall » sous Integrations &gt; Bot Accounts et copiez son jeton.
+3. %1
+Ou, après l’étape 1 et mmctl auth login :</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence; without one, give it the role System Admin.</source>
+        <translation>Attribuez au compte le rôle Viewer dans System Console &gt; User Management &gt; Delegated Granular Administration (System Roles avant la version 10). Une licence Enterprise est requise ; sinon, attribuez-lui le rôle System Admin.</translation>
+    </message>
+    <message>
+        <source>Every ten minutes, and when posting is in doubt, the token&apos;s account posts a message with a small file and deletes it. Mattermost keeps deleted ones: about 144 of each a day.
+1. In a team, choose Invite People, and add that account, such as the bot &quot;rollcall&quot;.
+2. Create a public channel for it. Enter both names as they appear in the channel&apos;s address.</source>
+        <translation>Toutes les dix minutes, et en cas de doute, le compte du jeton publie un message avec un petit fichier, puis le supprime. Mattermost conserve les éléments supprimés : environ 144 de chaque par jour.
+1. Dans une équipe, choisissez Invite People et ajoutez ce compte, par exemple le bot « rollcall ».
+2. Créez-lui un canal public. Saisissez les deux noms tels qu’ils figurent dans l’adresse du canal.</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>Attribuez au compte le rôle System Admin. Sans licence, il n’y a pas de rôle en lecture seule ; protégez donc son jeton comme un mot de passe d’administrateur.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
+        <translation>Les contrôles de santé n’exigent aucun jeton. Avec un jeton, Rollcall lit aussi les paramètres, les plugins et le journal. Ce serveur n’a pas de licence ; seul le jeton d’un System Admin fonctionne.</translation>
+    </message>
+</context>
+<context>
+    <name>AccessLogForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Accepter et tester</translation>
+    </message>
+    <message>
+        <source>The log is on this computer</source>
+        <translation>Le journal est sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>Facultatif : Rollcall le cherche</translation>
+    </message>
+    <message>
+        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
+        <translation>Rollcall compte les requêtes dans le journal de nginx, HAProxy, Apache ou Caddy. Il ne conserve ni adresse, ni nom, ni paramètre.</translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation>Adresse publique</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>L’adresse qu’ouvrent les utilisateurs. S’il y a un jeton, il y est aussi envoyé.</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>Compte du proxy</translation>
+    </message>
+    <message>
+        <source>Log file</source>
+        <translation>Fichier journal</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Conteneur</translation>
+    </message>
+    <message>
+        <source>Read-only commands, run over ssh, if need be with sudo</source>
+        <translation>Commandes en lecture seule via ssh, avec sudo au besoin</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>Saisissez le chemin complet d’un journal que vous pouvez lire. Il faut en général le groupe adm.</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Saisissez par exemple %1</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -170,6 +251,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>Ceci est une démonstration. Provoquez une panne dans le menu Pannes, ou répétez une mise à niveau dans le Guide.</translation>
+    </message>
+    <message>
+        <source>One Free Mattermost Server</source>
+        <translation>Un serveur Mattermost gratuit</translation>
     </message>
 </context>
 <context>
@@ -307,6 +392,29 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Not read in %1: %2</source>
         <translation>Non lu dans %1 : %2</translation>
+    </message>
+</context>
+<context>
+    <name>CanaryForm</name>
+    <message>
+        <source>Team</source>
+        <translation>Équipe</translation>
+    </message>
+    <message>
+        <source>Its name, or the address of the channel</source>
+        <translation>Son nom, ou l’adresse du canal</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Canal</translation>
+    </message>
+    <message>
+        <source>The Same as Commands</source>
+        <translation>L’équivalent en commandes</translation>
+    </message>
+    <message>
+        <source>Enter the team and the channel.</source>
+        <translation>Saisissez l’équipe et le canal.</translation>
     </message>
 </context>
 <context>
@@ -1858,6 +1966,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Password</source>
         <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>Test post</source>
+        <translation>Message de test</translation>
     </message>
 </context>
 <context>
@@ -3673,6 +3785,22 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Enter only the user&apos;s name, and a number for the port.</source>
         <translation>Saisissez seulement le nom de l’utilisateur, et un nombre pour le port.</translation>
     </message>
+    <message>
+        <source>Container</source>
+        <translation>Conteneur</translation>
+    </message>
+    <message>
+        <source>Only with Docker: its name, or its service in Compose</source>
+        <translation>Avec Docker seulement : son nom, ou son service dans Compose</translation>
+    </message>
+    <message>
+        <source>Compose files</source>
+        <translation>Fichiers Compose</translation>
+    </message>
+    <message>
+        <source>Only with Compose: full paths, with commas between them</source>
+        <translation>Avec Compose seulement : chemins complets, séparés par des virgules</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4576,6 +4704,54 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Waiting for %1…</source>
         <translation>En attente&#xa0;: %1…</translation>
     </message>
+    <message>
+        <source>Needs a channel to post in</source>
+        <translation>Nécessite un canal où publier</translation>
+    </message>
+    <message>
+        <source>No test post has arrived</source>
+        <translation>Aucun message de test n’est arrivé</translation>
+    </message>
+    <message>
+        <source>Posts in %1/%2</source>
+        <translation>Publie dans %1/%2</translation>
+    </message>
+    <message>
+        <source>Needs ssh to the proxy, or a local file</source>
+        <translation>Nécessite ssh vers le proxy, ou un fichier local</translation>
+    </message>
+    <message>
+        <source>Read and understood</source>
+        <translation>Lu et reconnu</translation>
+    </message>
+    <message>
+        <source>Needs a login</source>
+        <translation>Nécessite un identifiant</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>Canari</translation>
+    </message>
+    <message>
+        <source>Access log</source>
+        <translation>Journal d’accès</translation>
+    </message>
+    <message>
+        <source>Settings, plugins, jobs and the log</source>
+        <translation>Paramètres, plugins, tâches et journal</translation>
+    </message>
+    <message>
+        <source>Whether posting works, even when nobody posts</source>
+        <translation>Si la publication fonctionne, même quand personne ne publie</translation>
+    </message>
+    <message>
+        <source>Which requests of users succeed or fail</source>
+        <translation>Quelles requêtes des utilisateurs réussissent ou échouent</translation>
+    </message>
+    <message>
+        <source>Whether users reach the server</source>
+        <translation>Si les utilisateurs atteignent le serveur</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4774,6 +4950,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>%1 % CPU</source>
         <translation>%1&#xa0;% CPU</translation>
+    </message>
+    <message>
+        <source>Answers in %1</source>
+        <translation>Répond en %1</translation>
     </message>
 </context>
 <context>
@@ -16427,6 +16607,45 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>requests to the portals fail</source>
         <translation>l’accès aux portails échoue</translation>
     </message>
+    <message>
+        <source>the access log shows that users gave up waiting for an answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the access log shows HTTP {status} for the last failed attempt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer the proxy.</source>
+        <translation>
+            <numerusform>{nodes} ne répond pas au proxy.</numerusform>
+            <numerusform>{nodes} ne répondent pas au proxy.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Since the change, at the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: the last attempt failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: its usual requests have stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
+        <translation>Faites du compte du jeton un System Admin. Sans licence, il n’y a pas de rôle en lecture seule.</translation>
+    </message>
+    <message>
+        <source>{loss} since the change on {nodes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>they need a licence</source>
+        <translation>elles nécessitent une licence</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -16760,6 +16979,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Check Again</source>
         <translation>Vérifier à nouveau</translation>
+    </message>
+    <message>
+        <source>This server fails some checks.</source>
+        <translation>Ce serveur échoue à certaines vérifications.</translation>
+    </message>
+    <message>
+        <source>No check for a single server failed, but some need a look.</source>
+        <translation>Aucune vérification pour un serveur unique n’a échoué, mais certaines sont à examiner.</translation>
+    </message>
+    <message>
+        <source>All checks for a single server passed.</source>
+        <translation>Toutes les vérifications pour un serveur unique ont réussi.</translation>
     </message>
 </context>
 <context>
@@ -17237,6 +17468,41 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
             <numerusform>Constats&#xa0;: %n problème</numerusform>
             <numerusform>Constats&#xa0;: %n problèmes</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CanaryTrial</name>
+    <message>
+        <source>Nothing was posted: the token is missing, or needs your consent</source>
+        <translation>Rien n’a été publié : le jeton manque ou nécessite votre accord</translation>
+    </message>
+    <message>
+        <source>The account lacks the permission %1</source>
+        <translation>Il manque au compte la permission %1</translation>
+    </message>
+    <message>
+        <source>The account is in no team of that name</source>
+        <translation>Le compte n’est dans aucune équipe de ce nom</translation>
+    </message>
+    <message>
+        <source>The team has no channel of that name</source>
+        <translation>L’équipe n’a aucun canal de ce nom</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The message arrived</source>
+        <translation>Le message est arrivé</translation>
+    </message>
+    <message>
+        <source>The message did not arrive</source>
+        <translation>Le message n’est pas arrivé</translation>
+    </message>
+    <message>
+        <source>Check the steps above, and that you can post a file in that channel yourself.</source>
+        <translation>Vérifiez les étapes ci-dessus, et que vous pouvez vous-même publier un fichier dans ce canal.</translation>
     </message>
 </context>
 <context>
@@ -22115,6 +22381,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>No credentials are stored. You can add them later in Setup.</source>
         <translation>Aucun identifiant n’est enregistré. Vous pourrez en ajouter dans la page Accès.</translation>
     </message>
+    <message>
+        <source>One %1 server without a licence.</source>
+        <translation>Un serveur %1 sans licence.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupForm</name>
@@ -22158,10 +22428,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
 <context>
     <name>rollcall::SetupPage</name>
     <message>
-        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
-        <translation>jeton, métriques, proxy, base de données, PostgreSQL, ssh, alertes, canaux, chat, Slack, e-mail, webhook, heartbeat, enregistreur, secrets, non vérifié</translation>
-    </message>
-    <message>
         <source>What Rollcall can see</source>
         <translation>Ce que Rollcall peut voir</translation>
     </message>
@@ -22200,6 +22466,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Setup</source>
         <translation>Accès</translation>
+    </message>
+    <message>
+        <source>token, canary, access log, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>jeton, canari, journal d’accès, métriques, proxy, base de données, PostgreSQL, ssh, alertes, canaux, chat, Slack, e-mail, webhook, heartbeat, enregistreur, secrets, non vérifié</translation>
     </message>
 </context>
 <context>
@@ -23068,6 +23338,42 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Succeeded, last %1 min</source>
         <translation>Réussites, sur %1 min</translation>
+    </message>
+    <message>
+        <source>Last worked</source>
+        <translation>Dernier succès</translation>
+    </message>
+    <message>
+        <source>Seen in</source>
+        <translation>Vu dans</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>journal d’accès</translation>
+    </message>
+    <message>
+        <source>metrics</source>
+        <translation>métriques</translation>
+    </message>
+    <message>
+        <source>test post</source>
+        <translation>message de test</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>il y a %1</translation>
+    </message>
+    <message>
+        <source>The requests of users are not seen right now. Setup lists the ways to see them.</source>
+        <translation>Les requêtes des utilisateurs ne sont pas visibles pour le moment. La page Accès indique comment les voir.</translation>
+    </message>
+    <message>
+        <source>No attempt seen in the last hour: %1.</source>
+        <translation>Aucune tentative vue au cours de la dernière heure : %1.</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Dernière heure</translation>
     </message>
 </context>
 <context>

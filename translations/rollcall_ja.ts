@@ -12,10 +12,6 @@
         <translation>ヘルスチェックにトークンは不要です。トークンがあれば、各ノードのメンバーリスト、設定、スキーマ、プラグインも比較できます。</translation>
     </message>
     <message>
-        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
-        <translation>システムコンソール &gt; ユーザー管理 &gt; Delegated Granular Administration（バージョン10より前はシステムロール）で、アカウントをViewerロールに追加します。Enterpriseライセンスが必要です。</translation>
-    </message>
-    <message>
         <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
         <translation>ヘルスチェックに認証情報は不要です。認証情報があれば、各ノードのバージョンも比較できます。</translation>
     </message>
@@ -97,6 +93,91 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>System Console &gt; Environment &gt; Performance Monitoring で有効にしてください。Enterprise ライセンスが必要です。次に各ノードでポートを開放します。認証がないため、このコンピューターだけに許可してください。</translation>
     </message>
+    <message>
+        <source>Or run this on the container&apos;s host:</source>
+        <translation>または、コンテナのホストで次を実行します:</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after step 1 and mmctl auth login:</source>
+        <translation>1. System Console &gt; Integrations &gt; Bot Accounts を有効にします。
+2. チームの Integrations &gt; Bot Accounts でボット「rollcall」を追加し、トークンをコピーします。
+3. %1
+または、手順 1 と mmctl auth login の後に:</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence; without one, give it the role System Admin.</source>
+        <translation>システムコンソール &gt; ユーザー管理 &gt; Delegated Granular Administration（バージョン10より前はシステムロール）で、アカウントをViewerロールに追加します。Enterpriseライセンスが必要です。ない場合はSystem Adminロールを付与します。</translation>
+    </message>
+    <message>
+        <source>Every ten minutes, and when posting is in doubt, the token&apos;s account posts a message with a small file and deletes it. Mattermost keeps deleted ones: about 144 of each a day.
+1. In a team, choose Invite People, and add that account, such as the bot &quot;rollcall&quot;.
+2. Create a public channel for it. Enter both names as they appear in the channel&apos;s address.</source>
+        <translation>10分ごと、および投稿の失敗が疑われるときに、トークンのアカウントが小さなファイル付きのメッセージを投稿して削除します。Mattermostは削除済みのものを保持します（それぞれ1日約144件）。
+1. チームで Invite People を選び、そのアカウント（ボット「rollcall」など）を追加します。
+2. 公開チャンネルを作成します。両方の名前をチャンネルのアドレスのとおりに入力します。</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>アカウントにSystem Adminロールを付与します。ライセンスがないと読み取り専用ロールは使えないため、トークンは管理者のパスワードと同様に保護してください。</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
+        <translation>ヘルスチェックにトークンは不要です。トークンがあれば、Rollcallは設定、プラグイン、ログも読み取ります。このサーバーにはライセンスがないため、System Adminのトークンのみ使えます。</translation>
+    </message>
+</context>
+<context>
+    <name>AccessLogForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>同意してテスト</translation>
+    </message>
+    <message>
+        <source>The log is on this computer</source>
+        <translation>ログはこのコンピューターにある</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>任意: Rollcallが探します</translation>
+    </message>
+    <message>
+        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
+        <translation>Rollcallはnginx、HAProxy、Apache、Caddyのログのリクエストを数えます。アドレス、名前、クエリは保存しません。</translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation>公開アドレス</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>ユーザーが開くアドレスです。トークンがある場合は、ここにも送信されます。</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>プロキシのログイン</translation>
+    </message>
+    <message>
+        <source>Log file</source>
+        <translation>ログファイル</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>コンテナー</translation>
+    </message>
+    <message>
+        <source>Read-only commands, run over ssh, if need be with sudo</source>
+        <translation>sshで実行する読み取り専用コマンド（必要ならsudo）</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>読み取り可能なログのフルパスを入力してください。通常はadmグループが必要です。</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>%1 のように入力してください</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -170,6 +251,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>これはデモです。「障害」メニューで何かを壊したり、ガイドでアップグレードを練習したりできます。</translation>
+    </message>
+    <message>
+        <source>One Free Mattermost Server</source>
+        <translation>無償版Mattermostサーバー1台</translation>
     </message>
 </context>
 <context>
@@ -303,6 +388,29 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Not read in %1: %2</source>
         <translation>%1内の読み取れなかったもの: %2</translation>
+    </message>
+</context>
+<context>
+    <name>CanaryForm</name>
+    <message>
+        <source>Team</source>
+        <translation>チーム</translation>
+    </message>
+    <message>
+        <source>Its name, or the address of the channel</source>
+        <translation>名前、またはチャンネルのアドレス</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>チャンネル</translation>
+    </message>
+    <message>
+        <source>The Same as Commands</source>
+        <translation>コマンドで行う場合</translation>
+    </message>
+    <message>
+        <source>Enter the team and the channel.</source>
+        <translation>チームとチャンネルを入力してください。</translation>
     </message>
 </context>
 <context>
@@ -1854,6 +1962,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Password</source>
         <translation>パスワード</translation>
+    </message>
+    <message>
+        <source>Test post</source>
+        <translation>テスト投稿</translation>
     </message>
 </context>
 <context>
@@ -3661,6 +3773,22 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Enter only the user&apos;s name, and a number for the port.</source>
         <translation>ユーザー名だけを入力し、ポートには数字を入力してください。</translation>
     </message>
+    <message>
+        <source>Container</source>
+        <translation>コンテナー</translation>
+    </message>
+    <message>
+        <source>Only with Docker: its name, or its service in Compose</source>
+        <translation>Dockerのみ: 名前、またはComposeのサービス</translation>
+    </message>
+    <message>
+        <source>Compose files</source>
+        <translation>Compose ファイル</translation>
+    </message>
+    <message>
+        <source>Only with Compose: full paths, with commas between them</source>
+        <translation>Composeのみ: フルパス（カンマ区切り）</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4557,6 +4685,54 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Waiting for %1…</source>
         <translation>%1を待機中…</translation>
     </message>
+    <message>
+        <source>Needs a channel to post in</source>
+        <translation>投稿先のチャンネルが必要</translation>
+    </message>
+    <message>
+        <source>No test post has arrived</source>
+        <translation>テスト投稿は届いていません</translation>
+    </message>
+    <message>
+        <source>Posts in %1/%2</source>
+        <translation>%1/%2 に投稿</translation>
+    </message>
+    <message>
+        <source>Needs ssh to the proxy, or a local file</source>
+        <translation>プロキシへのssh、またはローカルファイルが必要</translation>
+    </message>
+    <message>
+        <source>Read and understood</source>
+        <translation>読み取りと解析に成功</translation>
+    </message>
+    <message>
+        <source>Needs a login</source>
+        <translation>ログインが必要</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>カナリア</translation>
+    </message>
+    <message>
+        <source>Access log</source>
+        <translation>アクセスログ</translation>
+    </message>
+    <message>
+        <source>Settings, plugins, jobs and the log</source>
+        <translation>設定、プラグイン、ジョブ、ログ</translation>
+    </message>
+    <message>
+        <source>Whether posting works, even when nobody posts</source>
+        <translation>誰も投稿していないときでも投稿できるか</translation>
+    </message>
+    <message>
+        <source>Which requests of users succeed or fail</source>
+        <translation>ユーザーのリクエストの成否</translation>
+    </message>
+    <message>
+        <source>Whether users reach the server</source>
+        <translation>ユーザーがサーバーに到達できるか</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4752,6 +4928,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>%1 % CPU</source>
         <translation>CPU %1%</translation>
+    </message>
+    <message>
+        <source>Answers in %1</source>
+        <translation>応答時間 %1</translation>
     </message>
 </context>
 <context>
@@ -16213,6 +16393,44 @@ No output: nothing since the last boot points to memory.</source>
         <source>requests to the portals fail</source>
         <translation>ポータルへのアクセスが失敗しています</translation>
     </message>
+    <message>
+        <source>the access log shows that users gave up waiting for an answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the access log shows HTTP {status} for the last failed attempt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer the proxy.</source>
+        <translation>
+            <numerusform>{nodes}はプロキシに応答していません。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Since the change, at the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: the last attempt failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“{activity}” may not work: its usual requests have stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
+        <translation>トークンのアカウントをSystem Adminにします。ライセンスがないと読み取り専用ロールは使えません。</translation>
+    </message>
+    <message>
+        <source>{loss} since the change on {nodes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>they need a licence</source>
+        <translation>ライセンスが必要</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -16544,6 +16762,18 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Check Again</source>
         <translation>再チェック</translation>
+    </message>
+    <message>
+        <source>This server fails some checks.</source>
+        <translation>このサーバーは一部のチェックに不合格です。</translation>
+    </message>
+    <message>
+        <source>No check for a single server failed, but some need a look.</source>
+        <translation>単一サーバー向けのチェックに不合格はありませんが、一部は確認が必要です。</translation>
+    </message>
+    <message>
+        <source>All checks for a single server passed.</source>
+        <translation>単一サーバー向けのチェックにすべて合格しました。</translation>
     </message>
 </context>
 <context>
@@ -17015,6 +17245,41 @@ No output: nothing since the last boot points to memory.</source>
         <translation>
             <numerusform>検出結果: 問題 %n 件</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CanaryTrial</name>
+    <message>
+        <source>Nothing was posted: the token is missing, or needs your consent</source>
+        <translation>投稿していません: トークンがないか、同意が必要です</translation>
+    </message>
+    <message>
+        <source>The account lacks the permission %1</source>
+        <translation>アカウントに権限 %1 がありません</translation>
+    </message>
+    <message>
+        <source>The account is in no team of that name</source>
+        <translation>アカウントはその名前のチームに所属していません</translation>
+    </message>
+    <message>
+        <source>The team has no channel of that name</source>
+        <translation>チームにその名前のチャンネルはありません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The message arrived</source>
+        <translation>メッセージが届きました</translation>
+    </message>
+    <message>
+        <source>The message did not arrive</source>
+        <translation>メッセージが届きませんでした</translation>
+    </message>
+    <message>
+        <source>Check the steps above, and that you can post a file in that channel yourself.</source>
+        <translation>上の手順と、そのチャンネルに自分でファイルを投稿できることを確認してください。</translation>
     </message>
 </context>
 <context>
@@ -21881,6 +22146,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>No credentials are stored. You can add them later in Setup.</source>
         <translation>認証情報は保存されません。後から「セットアップ」で追加できます。</translation>
     </message>
+    <message>
+        <source>One %1 server without a licence.</source>
+        <translation>ライセンスのない %1 サーバーが1台です。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupForm</name>
@@ -21924,10 +22193,6 @@ No output: nothing since the last boot points to memory.</source>
 <context>
     <name>rollcall::SetupPage</name>
     <message>
-        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
-        <translation>トークン, メトリクス, プロキシ, データベース, PostgreSQL, ssh, アラート, チャンネル, チャット, Slack, メール, Webhook, ハートビート, レコーダー, シークレット, 未確認</translation>
-    </message>
-    <message>
         <source>What Rollcall can see</source>
         <translation>Rollcall が確認できるもの</translation>
     </message>
@@ -21966,6 +22231,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Setup</source>
         <translation>セットアップ</translation>
+    </message>
+    <message>
+        <source>token, canary, access log, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>トークン, カナリア, アクセスログ, メトリクス, プロキシ, データベース, PostgreSQL, ssh, アラート, チャンネル, チャット, Slack, メール, Webhook, ハートビート, レコーダー, シークレット, 未確認</translation>
     </message>
 </context>
 <context>
@@ -22831,6 +23100,42 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Succeeded, last %1 min</source>
         <translation>成功（直近 %1 分）</translation>
+    </message>
+    <message>
+        <source>Last worked</source>
+        <translation>最終成功</translation>
+    </message>
+    <message>
+        <source>Seen in</source>
+        <translation>確認元</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>アクセスログ</translation>
+    </message>
+    <message>
+        <source>metrics</source>
+        <translation>メトリクス</translation>
+    </message>
+    <message>
+        <source>test post</source>
+        <translation>テスト投稿</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
+    </message>
+    <message>
+        <source>The requests of users are not seen right now. Setup lists the ways to see them.</source>
+        <translation>現在、ユーザーのリクエストは見えていません。確認する方法はセットアップにあります。</translation>
+    </message>
+    <message>
+        <source>No attempt seen in the last hour: %1.</source>
+        <translation>過去1時間に試行が見られないもの: %1。</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>過去1時間</translation>
     </message>
 </context>
 <context>
