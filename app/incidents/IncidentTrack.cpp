@@ -142,6 +142,8 @@ bool IncidentTrack::hasLeftBehind(const ClusterFile &file, const Finding &root, 
 {
     if (m_kin.intersects(kin) && !isOfRequests)
         return false; // the fault itself is back
+    if (familyOf(incident.code) == Family::Logs && incident.isOpen() && root.code == Code::ActivityFailing)
+        return false; // what a log showed has only given way to its symptom
     // Some effects only begin as the cause ends, such as a proxy that still avoids a node.
     const bool hasJustGone =
         problemId.isEmpty() && incident.isOpen() && !isOfRequests && lastSign < m_seenAt + usualCalmOf(file);

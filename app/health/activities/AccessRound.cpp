@@ -17,7 +17,7 @@ static auto storedFiguresOf(LoggedAttempts &each)
     Attempts &all = each.attempts;
     return std::array{&all.worked,        &all.seconds,  &all.quick,       &all.refused,      &all.broken,
                       &all.failedSeconds, &each.givenUp, &each.lastBroken, &each.lastRefused, &each.lastGivenUp,
-                      &each.status,       &each.clients, &each.crowd,      &each.weight};
+                      &each.status,       &each.clients, &each.crowd,      &each.weight,      &each.lastExpired};
 }
 
 QStringList routesOf(const ActivityWay &way)

@@ -20,10 +20,11 @@ struct LoggedAttempts
     double givenUp = 0; ///< after an unknown time, so a phone may only have lost its network
     // After the round's last success. What one client gives up at once counts once.
     double lastBroken = 0, lastRefused = 0, lastGivenUp = 0;
-    double status = 0;  ///< of the last failure
-    double clients = 0; ///< that have failed since the last success
-    double crowd = 0;   ///< clients whose own last attempt has failed lately
-    double weight = 0;  ///< their share of all successes
+    double lastExpired = 0; ///< of the refusals, those for want of a session
+    double status = 0;      ///< of the last failure
+    double clients = 0;     ///< that have failed since the last success, though they had a session
+    double crowd = 0;       ///< clients whose own last attempt has failed lately
+    double weight = 0;      ///< their share of all successes
 
     /// Behind another proxy, all users may look like one client.
     bool isOfMostUsers() const { return weight >= 0.8; }

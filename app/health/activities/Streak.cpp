@@ -9,8 +9,11 @@ using namespace std::chrono_literals;
 
 namespace rollcall {
 
-/// The answer to an expired session, and to a wrong password.
-constexpr int Unauthorized = 401;
+/// How many failures in a row come once in ten million times by chance. At least three.
+static double failuresBeyondChance(double usualShare)
+{
+    return std::log(1e-7) / std::log(std::clamp(usualShare, 0.004, 0.5));
+}
 
 void Streak::add(const LoggedAttempts &round, TimePoint at)
 {
@@ -19,10 +22,12 @@ void Streak::add(const LoggedAttempts &round, TimePoint at)
     hasLasted = rounds > 0;
     if (round.lastBroken + round.lastRefused + round.lastGivenUp == 0)
         return;
+    first = count() == 0 ? at : first;
     broken += round.lastBroken;
     refused += round.lastRefused;
     givenUp += round.lastGivenUp;
-    first = rounds++ == 0 ? at : first;
+    expired += round.lastExpired;
+    rounds += round.lastBroken + round.lastRefused + round.lastGivenUp > round.lastExpired ? 1 : 0;
     last = at;
     isExcused = round.attempts.worked >= 10 && count() < 3;
     status = int(round.status);
@@ -39,7 +44,7 @@ Streak::Doubt Streak::doubtAt(TimePoint now, const ActivityWay &way) const
         return clients > 2 ? Doubt::Clear : clients > 1 ? Doubt::Faint : Doubt::None;
     if (way.isPublic && status > 0 && clients == 0)
         return Doubt::Faint;
-    return broken > 0 || givenUp > 1 || (refused > 1 && status != Unauthorized) ? Doubt::Clear : Doubt::Faint;
+    return broken > 0 || givenUp > 1 || refused - expired > 1 ? Doubt::Clear : Doubt::Faint;
 }
 
 bool Streak::provesFault(const ActivityWay &way, double usualShare) const
@@ -49,23 +54,26 @@ bool Streak::provesFault(const ActivityWay &way, double usualShare) const
     // One click may ask for a dozen files, and anybody can knock at a public way.
     if (broken >= 3 && rounds >= (lacksNode() || way.isPublic ? 3 : way.activity->isOutage ? 1 : 2))
         return true;
-    // Once in ten million times by chance. One phone on a train needs twice as many.
-    const double enough = std::log(1e-7) / std::log(std::clamp(usualShare, 0.004, 0.5));
+    // One phone on a train needs twice as many.
+    const double enough = failuresBeyondChance(usualShare);
     const bool isOfMany = clients > 1 || isOfMostUsers;
     return givenUp > 0 && !lacksNode() && rounds >= (clients > 2 ? 2 : 3) &&
            givenUp + broken >= (isOfMany ? 1 : 2) * enough;
 }
 
-bool Streak::provesLockout(const ActivityWay &way, bool followsChange) const
+bool Streak::provesLockout(const ActivityWay &way, double usualShare, bool followsChange) const
 {
-    if (refused < 3 || rounds < 2)
+    const double denied = refused - expired;
+    const bool mayBeWrongPassword = way.isPublic && (status == 401 || status < 400);
+    if (denied < 3 || rounds < 2)
         return false;
-    if (way.isPublic && (status == Unauthorized || status < 400))
-        return rounds >= 3 && refused >= 5 && clients >= (followsChange ? 2 : 4);
-    if (status == Unauthorized)
-        return false;
-    return followsChange || clients >= (rounds > 2 ? 3 : 5) ||
-           (refused >= 6 && rounds >= 3 && (clients > 1 || isOfMostUsers));
+    if (followsChange && (!mayBeWrongPassword || clients > 1))
+        return true;
+    // One person may try again and again, so a further attempt weighs less than a further client.
+    const double witnesses = clients + std::max(0, rounds - clients) / 2.0;
+    return (mayBeWrongPassword ? clients > 2 : clients > 1 || isOfMostUsers) &&
+           std::min(denied, witnesses) >=
+               failuresBeyondChance(mayBeWrongPassword ? std::max(usualShare, 0.03) : usualShare);
 }
 
 } // namespace rollcall

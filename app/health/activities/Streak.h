@@ -17,11 +17,12 @@ struct Streak
     };
 
     double broken = 0, refused = 0, givenUp = 0;
-    int rounds = 0;         ///< with a failure
+    int rounds = 0;         ///< with a failure other than an expired session
     bool hasLasted = false; ///< beyond its first round
     bool isExcused = false; ///< many others succeeded just before, or the canary did since
     TimePoint first = {}, last = {};
     // Only the access log tells these; see LoggedAttempts.
+    double expired = 0;
     int status = 0;
     int clients = 0;
     bool isOfMostUsers = false;
@@ -32,10 +33,12 @@ struct Streak
     bool lacksNode() const { return status == 502 || status == 503; }
     Doubt doubtAt(TimePoint now, const ActivityWay &way) const;
 
-    /// Whether the server's errors prove a fault, or the requests that were given up beyond the `usualShare` of those.
+    // `usualShare` of the attempts are refused or given up while all is well.
+
+    /// Whether the server's errors, or the requests that were given up, prove a fault.
     bool provesFault(const ActivityWay &way, double usualShare) const;
     /// Whether the refusals are more than one person's mistake.
-    bool provesLockout(const ActivityWay &way, bool followsChange) const;
+    bool provesLockout(const ActivityWay &way, double usualShare, bool followsChange) const;
 };
 
 } // namespace rollcall

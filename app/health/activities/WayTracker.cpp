@@ -263,12 +263,17 @@ LoggedAttempts WayTracker::attemptsIn(const ActivityRound &round)
             std::tie(all.lastBroken, all.lastRefused) = std::tie(sum.broken, sum.refused);
     } else if (round.logged->ways.contains(m_index)) {
         all = round.logged->ways.at(m_index);
-        const bool isHanging =
-            m_all.failures.isFailing()
-                ? all.givenUp > sum.worked / 4
-                : all.crowd >= 3 && all.givenUp > 2 + sum.worked * (0.25 + 2 * m_dropped / (m_worked + 1));
-        (isHanging ? sum.broken : sum.worked > 0 ? m_dropped : m_reading.givenUp) += all.givenUp;
-        m_dropped += sum.worked > 0 && !m_all.failures.isFailing() ? m_reading.streak.givenUp : 0;
+        const bool isHanging = m_all.failures.isFailing() ? all.givenUp > sum.worked / 4
+                                                          : !m_reading.way->activity->isTransfer && all.crowd >= 3 &&
+                                                                all.givenUp > 2 + sum.worked * (0.25 + 2 * usualLoss());
+        if (isHanging || sum.worked == 0)
+            (isHanging ? sum.broken : m_reading.givenUp) += all.givenUp;
+        // Failures that a success has followed were harmless. A flood of them teaches no more than a few.
+        const Streak &ended = m_reading.streak;
+        const double lost = ended.count() - ended.broken - ended.expired + sum.refused - all.lastRefused + all.givenUp -
+                            all.lastGivenUp;
+        if (sum.worked > 0 && !m_all.failures.isFailing() && !isHanging)
+            m_dropped += std::clamp(lost, 0.0, 3 + sum.worked / 5);
         if (all.status > 0) {
             m_reading.status = int(all.status);
             m_reading.crowd = all.isOfMostUsers() ? 3 : std::min(3, int(all.crowd));
@@ -338,7 +343,7 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     addToWindow(sum, round.seconds, wasTroubled);
     findTroubles(limit, round.isLast);
     m_reading.hasFallenSilent = m_all.failures.hasFallenSilent();
-    if (m_reading.streak.provesFault(way, (m_dropped + 1) / (m_worked + m_dropped + 50)))
+    if (m_reading.streak.provesFault(way, usualLoss()))
         prove();
 
     m_reading.usualSeconds = m_all.slowness.usualSeconds() < limit / 2 ? m_all.slowness.usualSeconds() : 0;
@@ -368,7 +373,7 @@ void judgeStreaks(WayTrackers &ways, std::optional<TimePoint> changedAt)
         const bool followsChange =
             reading.hasEverWorked && changedAt > reading.streak.first - 5min && changedAt < reading.streak.first + 1min;
         if ((stalled >= 3 && isStalled(reading) && reading.streak.hasLasted) ||
-            reading.streak.provesLockout(*reading.way, followsChange))
+            reading.streak.provesLockout(*reading.way, each.usualLoss(), followsChange))
             each.prove();
     }
 }

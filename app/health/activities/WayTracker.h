@@ -87,6 +87,8 @@ public:
     /// What is usual and whether it fails, for a later watch.
     QJsonObject memory() const;
     void recall(const QJsonObject &memory, Milliseconds age);
+    /// The share of attempts that are refused or given up while all is well. One in a hundred is assumed at first.
+    double usualLoss() const { return (m_dropped + 1) / (m_worked + m_dropped + 100); }
     const WayReading &reading() const { return m_reading; }
 
 private:
@@ -127,7 +129,7 @@ private:
     double m_watched = 0, m_doubtedFrom = 0; ///< seconds
     double m_worked = 0, m_allWorked = 0;    ///< over about a day
     TimePoint m_countsFrom = TimePoint::min();
-    double m_dropped = 0; ///< requests that were given up while all was well, over about a day
+    double m_dropped = 0; ///< for usualLoss(), over about a day
     double m_limit = 0;   ///< of slowness in the last round
     bool m_hasCause = false;
     bool m_hasCanaryFailed = false;

@@ -80,7 +80,7 @@ void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t clie
 {
     LoggedAttempts &counts = countsFor(way, entry.at);
     counts.attempts += {.worked = 1, .quick = entry.seconds <= 1 ? 1.0 : 0.0, .seconds = entry.seconds};
-    counts.lastBroken = counts.lastRefused = counts.lastGivenUp = 0;
+    counts.lastBroken = counts.lastRefused = counts.lastGivenUp = counts.lastExpired = 0;
     WayState &state = m_ways[way];
     state.failed.remove(client);
     state.lastSuccess = m_entries;
@@ -117,11 +117,13 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
     const bool mayBeUser = isKnown || (m_clients.isEmpty() && !tried.isPublic && status != 401 && status != 404);
     if ((isRefused && (tried.ignoresRefusals || !mayBeUser)) || (entry.isGivenUp && tried.isPublic && !isKnown))
         return;
-    if (status == 401 && !tried.isPublic && hasOnlyItsSessionExpired(client))
+    const bool isExpired = status == 401 && !tried.isPublic;
+    if (isExpired && hasOnlyItsSessionExpired(client))
         return;
     LoggedAttempts &counts = countsFor(way, entry.at);
     WayState &state = m_ways[way];
     counts.status = status;
+    counts.lastExpired += isExpired ? 1 : 0;
     if (entry.isGivenUp && (entry.seconds == 0 || tried.activity->isTransfer)) {
         ++counts.givenUp;
         counts.lastGivenUp +=
@@ -139,7 +141,7 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
         return;
     if (state.failed.size() == MostFailedClients && !state.failed.contains(client))
         state.failed.erase(std::ranges::min_element(std::as_const(state.failed), {}, &Failure::number));
-    state.failed[client] = {entry.at, m_entries};
+    state.failed[client] = {entry.at, m_entries, isExpired};
 }
 
 void AccessTally::endRound()
@@ -152,7 +154,7 @@ void AccessTally::endRound()
             if (counts.status == 0 || m_rounds.back().to - failure.at > FailureMemory)
                 continue;
             ++counts.crowd;
-            counts.clients += failure.number > state.lastSuccess ? 1 : 0;
+            counts.clients += failure.number > state.lastSuccess && !failure.isExpired ? 1 : 0;
             counts.weight += m_clients.value(client) / m_successes;
         }
     }

@@ -31,6 +31,7 @@ private:
     {
         qint64 at = 0;
         quint64 number = 0; ///< of its entry
+        bool isExpired = false;
     };
     struct WayState
     {

@@ -58,7 +58,7 @@ TEST_F(AccessJudge, RequestsThatHangCount)
 TEST_F(AccessJudge, RefusalsNeedSeveralClients)
 {
     EXPECT_EQ(failuresUntilAlarm(Upload, 413, 1), 0);
-    EXPECT_EQ(failuresUntilAlarm(Post, 403, 3), 3);
+    EXPECT_EQ(failuresUntilAlarm(Post, 403, 3), 4);
 }
 
 TEST_F(AccessJudge, RefusalsOfOneClientCountAfterAChange)
