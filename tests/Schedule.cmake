@@ -12,10 +12,10 @@ set(live_gossip_root "Partition.*")
 set(live_setup_root "*")
 # These are about sheer size, and take minutes under sanitizers.
 set(live_faults_large "Twelve/*")
-set(live_users_large "CountedOutage.*:NoOutage.*:OneIncident.A*:OneIncident.Mail*:OneIncident.Stays*")
+set(live_users_large "CountedOutage.*:Graded.*WithACanary:Graded.*WithItsAccessLog:Doubt.AQuiet*:NoOutage.*:OneIncident.A*:OneIncident.Mail*:OneIncident.Stays*")
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
-set(unit_longwatch_large "MonthTest.*")
+set(unit_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")
 # Long programs are divided among this many processes.
 set(live_commands_shards 4)
 set(live_faults_shards 3)

@@ -27,7 +27,9 @@ bool mayBeSpoilt(const FailureRun &run, const Problem &problem, const UserImpact
 {
     if (isOfAllNodes(run))
         return entryOf(problem.cause().code).stageOf == StageOf::Process;
+    const Activity *lost = problem.cause().evidence.contains(u"proxyStatus") ? activityOf(problem.cause()) : nullptr;
     const bool isGeneral =
+        (lost && lost->isOutage && run.isConfirmed && run.from >= problem.since.toMSecsSinceEpoch() - 120'000) ||
         impact.lacking == UserOutcome::Database || (run.isOnlyLogged && problem.part) || problem.find(Code::ErrorsHigh);
     return isGeneral && std::ranges::any_of(activityWays(), [&](const ActivityWay &way) {
                const PartKind *part = problem.part;

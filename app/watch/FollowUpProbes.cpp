@@ -228,7 +228,12 @@ void FollowUpProbes::askAgain(const std::vector<Recheck> &rechecks, TimePoint en
         const auto spec = std::ranges::find_if(target.specs, [&](const ProbeSpecPtr &known) {
             return isPlain ? known->isPrimary && !known->isThorough : known->id == recheck.probe;
         });
-        if (spec != target.specs.end())
+        if (spec == target.specs.end())
+            continue;
+        // A single server's gossip port is closed, and no reason to wait.
+        const bool isAlone = m_targets.size() == 1 || !m_targets[1].settings.isNode();
+        if (!m_options.isOneRound || !isAlone || target.settings.gossipIsWritten || !(*spec)->isTcp() ||
+            !(*spec)->tcp().question)
             m_scheduler.probeAt(*spec, recheck.at);
     }
 }

@@ -123,7 +123,9 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
             outcome.waited,
             qint64(1000 * std::min(600.0, added.failedSeconds > 0 ? added.failedSeconds / std::max(1.0, added.failed())
                                                                   : waited)));
-        outcome.isConfirmed |= each.failing.isLikely || (!each.way->isPublic && added.refused > added.worked + 2);
+        outcome.isConfirmed |=
+            each.failing.isLikely ||
+            (!each.way->isPublic && added.refused > (each.crowd > 2 ? added.worked / 4 : added.worked + 2));
         if (!each.isLogged || each.streak.count() > 0)
             endedBadly << each.way->activity;
         m_attemptedAt[id] = until;

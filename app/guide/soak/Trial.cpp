@@ -65,7 +65,7 @@ bool Trial::readAccessLog(const ClusterState &state)
     const bool isAway = std::ranges::any_of(state.targets, [&](const TargetStatePtr &each) {
         const QString &name = each->settings.name;
         return m_sides.changed.contains(name) &&
-               (!each->facts.reachability.isLive() ||
+               (!each->facts.reachability.isLive() || (was && was->at < each->facts.reachability.answersSince) ||
                 std::ranges::count(state.plannedWork.drains, name, &PlannedWork::Work::node) > 0);
     });
     if (!was || isAway)

@@ -115,13 +115,19 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
             workedAt = std::max(workedAt, each.workedAt);
     }
     bool hasCanary = type.hasConnections && sight.isDelivering;
+    bool hasPassed = false, hasFailed = false;
     for (std::size_t i = 0; state.file->canary && i < state.targets.size(); ++i) {
         bool hasWorked = false;
         const Outcome *attempt = canaryAttemptAt(type, state.targets[i]->facts, hasWorked);
         hasCanary = hasCanary || attempt;
+        hasFailed |= attempt && !hasWorked;
+        hasPassed |= attempt && hasWorked && state.at - attempt->at < 1h;
         if (attempt && hasWorked)
             workedAt = std::max(workedAt, std::optional(attempt->at));
     }
+    if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes && state.state != State::Critical &&
+        !state.isOffline && !state.isPaused)
+        activity.level = ActivityLevel::Ok;
     if (workedAt)
         activity.lastSuccess = state.utc.addMSecs((*workedAt - state.at) / 1ms);
     if (isSeenInAccessLog(state, type))

@@ -67,7 +67,7 @@ bool Streak::provesLockout(const ActivityWay &way, double usualShare, bool follo
     const bool mayBeWrongPassword = way.isPublic && (status == 401 || status < 400);
     if (denied < 3 || rounds < 2)
         return false;
-    if (followsChange && (!mayBeWrongPassword || clients > 1))
+    if (followsChange && (!mayBeWrongPassword || clients * rounds >= 4))
         return true;
     // One person may try again and again, so a further attempt weighs less than a further client.
     const double witnesses = clients + std::max(0, rounds - clients) / 2.0;

@@ -279,7 +279,12 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
                                   std::ranges::any_of(findings.proposed, [](const ProposedFinding &each) {
                                       return each.finding.code == Code::DatabaseNoPrimary;
                                   });
-        const bool isMost = (share > 0.55 && !mayBeLag) || lacksPrimary;
+        // If half of the users fail, the few attempts of a small site are now and then mostly theirs.
+        const double most =
+            symptom.evidence.contains(u"proxyStatus")
+                ? std::clamp(0.5 + 1.5 / std::sqrt(1 + symptom.evidence.value(u"attempts").toDouble()), 0.55, 0.75)
+                : 0.55;
+        const bool isMost = (share > most && !mayBeLag) || lacksPrimary;
         if (symptom.code == Code::ActivityFailing) {
 
             symptom.evidence.insert(u"most", isMost);

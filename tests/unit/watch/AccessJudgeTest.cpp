@@ -78,6 +78,14 @@ TEST_F(AccessJudge, OnlyThoseWhoUsedToSucceedShowThatLoginsFail)
     EXPECT_EQ(failuresUntilAlarm(Login, 401, 6), 5);
 }
 
+TEST_F(AccessJudge, OneUserWhoCannotLogInCountsAfterAChange)
+{
+    const TimePoint changedAt(now);
+    EXPECT_EQ(failuresUntilAlarm(Login, 401, 1), 0);
+    judgeStreaks(ledger.ways(), changedAt);
+    EXPECT_EQ(read(), "login");
+}
+
 TEST_F(AccessJudge, ALinkToADeletedPostIsNoFault)
 {
     EXPECT_EQ(failuresUntilAlarm("GET /api/v4/posts/gone", 404, 6), 0);
