@@ -16609,11 +16609,11 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>the access log shows that users gave up waiting for an answer</source>
-        <translation type="unfinished"></translation>
+        <translation>laut Zugriffslog haben Benutzer das Warten auf eine Antwort aufgegeben</translation>
     </message>
     <message>
         <source>the access log shows HTTP {status} for the last failed attempt</source>
-        <translation type="unfinished"></translation>
+        <translation>das Zugriffslog zeigt HTTP {status} für den letzten fehlgeschlagenen Versuch</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} does not answer the proxy.</source>
@@ -16624,15 +16624,15 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>Since the change, at the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>Seit der Änderung, am Proxy</translation>
     </message>
     <message>
         <source>“{activity}” may not work: the last attempt failed</source>
-        <translation type="unfinished"></translation>
+        <translation>„{activity}“ funktioniert möglicherweise nicht: Der letzte Versuch ist fehlgeschlagen</translation>
     </message>
     <message>
         <source>“{activity}” may not work: its usual requests have stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>„{activity}“ funktioniert möglicherweise nicht: Die üblichen Anfragen bleiben aus</translation>
     </message>
     <message>
         <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
@@ -16640,7 +16640,7 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>{loss} since the change on {nodes}</source>
-        <translation type="unfinished"></translation>
+        <translation>{loss} (seit der Änderung auf {nodes})</translation>
     </message>
     <message>
         <source>they need a licence</source>

@@ -16609,11 +16609,11 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>the access log shows that users gave up waiting for an answer</source>
-        <translation type="unfinished"></translation>
+        <translation>el registro de acceso muestra que los usuarios dejaron de esperar la respuesta</translation>
     </message>
     <message>
         <source>the access log shows HTTP {status} for the last failed attempt</source>
-        <translation type="unfinished"></translation>
+        <translation>el registro de acceso muestra HTTP {status} para el último intento fallido</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} does not answer the proxy.</source>
@@ -16624,15 +16624,15 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>Since the change, at the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>Desde el cambio, en el proxy</translation>
     </message>
     <message>
         <source>“{activity}” may not work: the last attempt failed</source>
-        <translation type="unfinished"></translation>
+        <translation>puede que «{activity}» no funcione: el último intento falló</translation>
     </message>
     <message>
         <source>“{activity}” may not work: its usual requests have stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>puede que «{activity}» no funcione: han cesado las solicitudes habituales</translation>
     </message>
     <message>
         <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
@@ -16640,7 +16640,7 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>{loss} since the change on {nodes}</source>
-        <translation type="unfinished"></translation>
+        <translation>{loss} desde el cambio en {nodes}</translation>
     </message>
     <message>
         <source>they need a licence</source>

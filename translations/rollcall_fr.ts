@@ -16609,11 +16609,11 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>the access log shows that users gave up waiting for an answer</source>
-        <translation type="unfinished"></translation>
+        <translation>le journal d’accès montre que des utilisateurs ont renoncé à attendre la réponse</translation>
     </message>
     <message>
         <source>the access log shows HTTP {status} for the last failed attempt</source>
-        <translation type="unfinished"></translation>
+        <translation>le journal d’accès indique HTTP {status} pour la dernière tentative échouée</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} does not answer the proxy.</source>
@@ -16624,15 +16624,15 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Since the change, at the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>Depuis le changement, au proxy</translation>
     </message>
     <message>
         <source>“{activity}” may not work: the last attempt failed</source>
-        <translation type="unfinished"></translation>
+        <translation>« {activity} » ne fonctionne peut-être pas : la dernière tentative a échoué</translation>
     </message>
     <message>
         <source>“{activity}” may not work: its usual requests have stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>« {activity} » ne fonctionne peut-être pas : les requêtes habituelles ont cessé</translation>
     </message>
     <message>
         <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
@@ -16640,7 +16640,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>{loss} since the change on {nodes}</source>
-        <translation type="unfinished"></translation>
+        <translation>{loss} depuis le changement sur {nodes}</translation>
     </message>
     <message>
         <source>they need a licence</source>

@@ -16395,11 +16395,11 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>the access log shows that users gave up waiting for an answer</source>
-        <translation type="unfinished"></translation>
+        <translation>アクセスログによると、ユーザーは応答を待ちきれずに切断しています</translation>
     </message>
     <message>
         <source>the access log shows HTTP {status} for the last failed attempt</source>
-        <translation type="unfinished"></translation>
+        <translation>アクセスログによると、最後に失敗したリクエストは HTTP {status} でした</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} does not answer the proxy.</source>
@@ -16409,15 +16409,15 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>Since the change, at the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>変更後（プロキシで計測）</translation>
     </message>
     <message>
         <source>“{activity}” may not work: the last attempt failed</source>
-        <translation type="unfinished"></translation>
+        <translation>「{activity}」が動作していない可能性があります：直近の試行が失敗しました</translation>
     </message>
     <message>
         <source>“{activity}” may not work: its usual requests have stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>「{activity}」が動作していない可能性があります：通常のリクエストが途絶えています</translation>
     </message>
     <message>
         <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
@@ -16425,7 +16425,7 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>{loss} since the change on {nodes}</source>
-        <translation type="unfinished"></translation>
+        <translation>{nodes} の変更以降、{loss}</translation>
     </message>
     <message>
         <source>they need a licence</source>
