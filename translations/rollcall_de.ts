@@ -16560,10 +16560,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>kein Protokoll gefunden</translation>
     </message>
     <message>
-        <source>add proxy.accessLog to the cluster file</source>
-        <translation>proxy.accessLog in der Clusterdatei ergänzen</translation>
-    </message>
-    <message>
         <source>the format is not understood</source>
         <translation>das Format wird nicht erkannt</translation>
     </message>
@@ -16645,6 +16641,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>they need a licence</source>
         <translation>sie brauchen eine Lizenz</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog to its path</source>
+        <translation>tragen Sie seinen Pfad unter proxy.accessLog ein</translation>
     </message>
 </context>
 <context>

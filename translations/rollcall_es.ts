@@ -16560,10 +16560,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>no se encontró ningún registro</translation>
     </message>
     <message>
-        <source>add proxy.accessLog to the cluster file</source>
-        <translation>añada proxy.accessLog al archivo del clúster</translation>
-    </message>
-    <message>
         <source>the format is not understood</source>
         <translation>no se reconoce el formato</translation>
     </message>
@@ -16645,6 +16641,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>they need a licence</source>
         <translation>necesitan una licencia</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog to its path</source>
+        <translation>indique su ruta en proxy.accessLog</translation>
     </message>
 </context>
 <context>

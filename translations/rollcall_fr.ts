@@ -16560,10 +16560,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>aucun journal trouvé</translation>
     </message>
     <message>
-        <source>add proxy.accessLog to the cluster file</source>
-        <translation>ajoutez proxy.accessLog au fichier de cluster</translation>
-    </message>
-    <message>
         <source>the format is not understood</source>
         <translation>le format n’est pas reconnu</translation>
     </message>
@@ -16628,11 +16624,11 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>“{activity}” may not work: the last attempt failed</source>
-        <translation>« {activity} » ne fonctionne peut-être pas : la dernière tentative a échoué</translation>
+        <translation>«&#xa0;{activity}&#xa0;» ne fonctionne peut-être pas&#xa0;: la dernière tentative a échoué</translation>
     </message>
     <message>
         <source>“{activity}” may not work: its usual requests have stopped</source>
-        <translation>« {activity} » ne fonctionne peut-être pas : les requêtes habituelles ont cessé</translation>
+        <translation>«&#xa0;{activity}&#xa0;» ne fonctionne peut-être pas&#xa0;: les requêtes habituelles ont cessé</translation>
     </message>
     <message>
         <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
@@ -16645,6 +16641,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>they need a licence</source>
         <translation>elles nécessitent une licence</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog to its path</source>
+        <translation>indiquez son chemin dans proxy.accessLog</translation>
     </message>
 </context>
 <context>

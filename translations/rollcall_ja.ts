@@ -16346,10 +16346,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>ログが見つかりません</translation>
     </message>
     <message>
-        <source>add proxy.accessLog to the cluster file</source>
-        <translation>クラスターファイルにproxy.accessLogを追加</translation>
-    </message>
-    <message>
         <source>the format is not understood</source>
         <translation>形式を解釈できません</translation>
     </message>
@@ -16430,6 +16426,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>they need a licence</source>
         <translation>ライセンスが必要</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog to its path</source>
+        <translation>proxy.accessLog にそのパスを設定してください</translation>
     </message>
 </context>
 <context>

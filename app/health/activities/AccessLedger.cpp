@@ -23,7 +23,12 @@ bool AccessLedger::add(const QJsonObject &reading, TimePoint at, double noticed)
     const bool isFirst = !m_readAt;
     const qint64 now = std::max<qint64>(0, reading[u"at"].toInteger());
     const std::vector<AccessRound> rounds = AccessRound::allIn(reading[u"counts"].toObject());
+    std::map<int, int> failedAlone; // by way, the rounds in which others worked
     for (const AccessRound &each : rounds) {
+        const bool hasSuccess =
+            std::ranges::any_of(each.ways, [](const auto &way) { return way.second.attempts.worked > 0; });
+        for (const auto &[index, way] : each.ways)
+            failedAlone[index] += hasSuccess && way.lastBroken > 0 ? 1 : 0;
         const Milliseconds age = std::clamp<Milliseconds>(Milliseconds(now - each.to), 0ms, 24h);
         add(each, &each == &rounds.back() && age < 20s ? at : at - age, noticed);
     }
@@ -31,7 +36,8 @@ bool AccessLedger::add(const QJsonObject &reading, TimePoint at, double noticed)
         add(AccessRound(), at, noticed);
     // If the proxy still finds no node, our own requests show that.
     for (auto &[index, way] : m_ways) {
-        if (const Streak &streak = way.reading().streak; isFirst && streak.lacksNode() && at - streak.last > 1min)
+        if (const Streak &streak = way.reading().streak;
+            isFirst && streak.lacksNode() && failedAlone[index] < 3 && at - streak.last > 1min)
             way.forget();
     }
     return true;

@@ -49,7 +49,13 @@ std::vector<ActivityDoubt> doubtsOf(const ClusterState &state)
 {
     if (!state.activities || state.isOffline || state.isPaused)
         return {};
-    return doubtsIn(state.activities->ways, state.at);
+    std::vector<ActivityDoubt> doubts = doubtsIn(state.activities->ways, state.at);
+    // A site that was silent from the start is only idle.
+    const TimePoint watched = state.at - Milliseconds(state.startedAt.msecsTo(state.utc)) + 30s;
+    std::erase_if(doubts, [watched](const ActivityDoubt &each) {
+        return each.reading->streak.count() == 0 && each.reading->workedAt < watched;
+    });
+    return doubts;
 }
 
 bool isInDoubt(const ClusterState &state)

@@ -31,20 +31,22 @@ void Streak::add(const LoggedAttempts &round, TimePoint at)
     last = at;
     isExcused = round.attempts.worked >= 10 && count() < 3;
     status = int(round.status);
-    clients = int(round.clients);
+    clients = round.clients > 1 || round.weight > 0 ? int(round.clients) : 0; // one stranger may be a scanner
     isOfMostUsers = round.isOfMostUsers();
 }
 
 Streak::Doubt Streak::doubtAt(TimePoint now, const ActivityWay &way) const
 {
-    const bool isLong = !lacksNode() && (broken > 0 || clients > 1);
+    const bool isLong = !lacksNode() && (broken > (way.activity->isEssential ? 0 : 1) || clients > 1);
     if (count() == 0 || isExcused || now - last > (isLong ? 15min : 2min))
         return Doubt::None;
     if (way.isPublic && broken + givenUp == 0)
         return clients > 2 ? Doubt::Clear : clients > 1 ? Doubt::Faint : Doubt::None;
     if (way.isPublic && status > 0 && clients == 0)
         return Doubt::Faint;
-    return broken > 0 || givenUp > 1 || refused - expired > 1 ? Doubt::Clear : Doubt::Faint;
+    // Counters do not tell who it was.
+    const bool isBeyondMistake = status == 0 || clients > 1 || rounds > (isOfMostUsers ? 1 : 3);
+    return broken > 0 || (isBeyondMistake && (givenUp > 1 || refused - expired > 1)) ? Doubt::Clear : Doubt::Faint;
 }
 
 bool Streak::provesFault(const ActivityWay &way, double usualShare) const

@@ -72,7 +72,7 @@ Explanation accessLogExplanation(const QJsonValue &topic)
                 QT_TRANSLATE_NOOP("Wording", "switch its access log on, or set proxy.accessLog")};
     if (status == u"not_found")
         return {QT_TRANSLATE_NOOP("Wording", "no log was found"),
-                QT_TRANSLATE_NOOP("Wording", "add proxy.accessLog to the cluster file")};
+                QT_TRANSLATE_NOOP("Wording", "set proxy.accessLog to its path")};
     if (status == u"not_understood")
         return {QT_TRANSLATE_NOOP("Wording", "the format is not understood"),
                 QT_TRANSLATE_NOOP("Wording", "set proxy.accessLog.format")};

@@ -78,17 +78,19 @@ void AccessTally::add(const AccessEntry &entry)
 
 void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t client)
 {
+    const ActivityWay &tried = activityWays()[std::size_t(way)];
+    if (entry.status == 302 && !tried.isPublic && !m_clients.contains(client))
+        return; // anybody is sent to the sign-in page
     LoggedAttempts &counts = countsFor(way, entry.at);
     counts.attempts += {.worked = 1, .quick = entry.seconds <= 1 ? 1.0 : 0.0, .seconds = entry.seconds};
     counts.lastBroken = counts.lastRefused = counts.lastGivenUp = counts.lastExpired = 0;
     WayState &state = m_ways[way];
     state.failed.remove(client);
     state.lastSuccess = m_entries;
-    if (entry.status / 100 == 3 && activityWays()[std::size_t(way)].redirects &&
-        !activityWays()[std::size_t(way)].isPublic)
-        return; // anybody is sent to the sign-in page
+    if (tried.isUnproven)
+        return;
     m_expired.remove(client);
-    m_lastSession = activityWays()[std::size_t(way)].isPublic ? m_lastSession : m_entries;
+    m_lastSession = tried.isPublic ? m_lastSession : m_entries;
     ++m_clients[client];
     ++m_successes;
     // Rare visitors make room.
@@ -137,7 +139,7 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
     const std::size_t path = qHash(entry.path, m_salt);
     const bool isSameGap =
         std::exchange(state.lastPath, path) == path && status == 404 && entry.method.startsWith("GET");
-    if (!isKnown || isSameGap)
+    if ((!isKnown && entry.isGivenUp) || isSameGap)
         return;
     if (state.failed.size() == MostFailedClients && !state.failed.contains(client))
         state.failed.erase(std::ranges::min_element(std::as_const(state.failed), {}, &Failure::number));
@@ -155,7 +157,7 @@ void AccessTally::endRound()
                 continue;
             ++counts.crowd;
             counts.clients += failure.number > state.lastSuccess && !failure.isExpired ? 1 : 0;
-            counts.weight += m_clients.value(client) / m_successes;
+            counts.weight += m_clients.value(client) / std::max(m_successes, 1.0);
         }
     }
 }

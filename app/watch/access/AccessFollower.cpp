@@ -19,6 +19,7 @@ AccessFollower::Reading AccessFollower::take(const LogGrowth &growth, qint64 now
         const qint64 shift = shiftOf(growth, piece, now);
         const Sink dated = [&](AccessEntry entry) {
             entry.at = std::min(entry.at + shift, now);
+            m_reading.newest = std::max(m_reading.newest, entry.at);
             m_lacksSuccesses = m_lacksSuccesses && entry.status / 100 != 2;
             if (!m_lacksSuccesses && (m_readAt != 0 || entry.at >= now - Recent))
                 sink(entry);

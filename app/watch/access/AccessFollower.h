@@ -21,6 +21,7 @@ public:
         qint64 lines = 0;
         qint64 understood = 0;
         qint64 misread = 0; ///< not understood, although they look like requests
+        qint64 newest = 0;  ///< when the last request for this site ended; 0: there was none
         bool hasGap = false;
     };
     using Sink = std::function<void(const AccessEntry &)>;

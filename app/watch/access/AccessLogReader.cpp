@@ -280,17 +280,20 @@ void AccessLogReader::judge(const AccessFollower::Reading &reading)
     const TimePoint now = m_clock.now();
     m_failures = 0;
     // While the proxy answers, its log must at least show our own requests.
-    if (reading.understood + reading.misread > 0 || !state->file->hasProxy() || state->targets.empty() ||
+    if (reading.newest > 0 || reading.misread > 0 || !state->file->hasProxy() || state->targets.empty() ||
         !state->target(state->file->proxyId()).facts.reachability.isLive())
         m_heardAt = now;
     const bool isSilent = now - m_heardAt >= std::max<Milliseconds>(LongestLogSilence, 3 * state->file->interval);
     const bool isAlien = m_countedUntil == 0 && !m_followed.path.isEmpty() && reading.lines >= 10;
+    // A single check cannot wait for that.
+    const bool isAbandoned =
+        m_status.isEmpty() && reading.understood > 0 && reading.newest < m_clock.utc().addDays(-2).toMSecsSinceEpoch();
     QString status = reading.hasGap ? u"sampled"_s : u"read"_s;
     if (reading.misread > reading.understood || isAlien)
         status = u"not_understood"_s;
-    else if (reading.understood == 0 && (m_status == u"off" || m_status == u"not_understood"))
+    else if (reading.newest == 0 && (m_status == u"off" || m_status == u"not_understood"))
         status = m_status;
-    else if (isSilent || m_follower->lacksSuccesses())
+    else if (isSilent || isAbandoned || m_follower->lacksSuccesses())
         status = u"off"_s;
     // The configuration may have changed, or another place may be the right one.
     if ((status == u"off" || status == u"not_understood") && now - m_searchedAt >= LongestLogSilence) {

@@ -86,6 +86,25 @@ TEST_F(AccessJudge, OneUserWhoCannotLogInCountsAfterAChange)
     EXPECT_EQ(read(), "login");
 }
 
+TEST_F(AccessJudge, ServerErrorsAtTheLoginCountUnlessOneStrangerGetsThem)
+{
+    for (int i = 0; i < 5; ++i) {
+        request(100, Login, 500);
+        EXPECT_EQ(read(), "");
+    }
+    EXPECT_EQ(failuresUntilAlarm(Login, 500, 9, 101), 1);
+}
+
+TEST_F(AccessJudge, OneUsersMistakesLeaveACheckOk)
+{
+    for (const int client : {1, 1, 2}) {
+        EXPECT_TRUE(doubtsOfCheck(ledger.readings().ways, TimePoint(now)).empty());
+        request(client, Upload, 413);
+        read();
+    }
+    EXPECT_EQ(doubtsOfCheck(ledger.readings().ways, TimePoint(now)).size(), 1U);
+}
+
 TEST_F(AccessJudge, ALinkToADeletedPostIsNoFault)
 {
     EXPECT_EQ(failuresUntilAlarm("GET /api/v4/posts/gone", 404, 6), 0);
