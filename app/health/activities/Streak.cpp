@@ -19,7 +19,7 @@ void Streak::add(const LoggedAttempts &round, TimePoint at)
 {
     if (round.attempts.worked > 0 || ((broken == 0 || lacksNode()) && at - last > 15min))
         *this = {};
-    hasLasted = rounds > 0;
+    hasLasted = rounds > 0 && (rounds > 1 || round.attempts.failed() + round.givenUp > 0 || at - first >= 90s);
     if (round.lastBroken + round.lastRefused + round.lastGivenUp == 0)
         return;
     first = count() == 0 ? at : first;
@@ -53,8 +53,9 @@ bool Streak::provesFault(const ActivityWay &way, double usualShare) const
 {
     if (!hasLasted || (way.isPublic && status > 0 && clients == 0))
         return false;
-    // One click may ask for a dozen files, and anybody can knock at a public way.
-    if (broken >= 3 && rounds >= (lacksNode() || way.isPublic ? 3 : way.activity->isOutage ? 1 : 2))
+    // One click may ask for a dozen files or single posts, and anybody can knock at a public way.
+    const bool isMain = way.activity->isOutage && !way.needs.contains(u"replica");
+    if (broken >= 3 && rounds >= (lacksNode() || way.isPublic ? 3 : isMain ? 1 : 2))
         return true;
     // One phone on a train needs twice as many.
     const double enough = failuresBeyondChance(usualShare);

@@ -193,7 +193,9 @@ void askCanary(const RuleInput &input, WayTracker &tracker)
                                  : streak.refused > 0 && attempt->isContact() && attempt->status != 401 &&
                                        (streak.status == 0 ? &tested == &own : streak.status == attempt->status);
         hasFailed |= !hasWorked && isAlike && attempt->at < streak.last + 5min;
-        hasPassed |= hasWorked && attempt->at > streak.last;
+        // The reading after its success may still bring failures from before it.
+        const Milliseconds reading = input.file->interval * 3 / 2;
+        hasPassed |= hasWorked && attempt->at > streak.last - reading && input.now > streak.last + reading;
     }
     if (hasFailed != hasPassed)
         tracker.noteCanary(hasPassed);
