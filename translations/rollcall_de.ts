@@ -1713,6 +1713,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Fetches over ssh what another machine recorded while this one was off</source>
         <translation>Holt über ssh, was ein anderer Rechner aufgezeichnet hat, während dieser aus war</translation>
     </message>
+    <message>
+        <source>Access log (path or false)</source>
+        <translation>Zugriffslog (Pfad oder false)</translation>
+    </message>
 </context>
 <context>
     <name>CompareWords</name>

@@ -1713,6 +1713,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Fetches over ssh what another machine recorded while this one was off</source>
         <translation>Obtiene por ssh lo que grabó otra máquina mientras esta estaba apagada</translation>
     </message>
+    <message>
+        <source>Access log (path or false)</source>
+        <translation>Registro de acceso (ruta o false)</translation>
+    </message>
 </context>
 <context>
     <name>CompareWords</name>

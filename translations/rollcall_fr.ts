@@ -1713,6 +1713,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Fetches over ssh what another machine recorded while this one was off</source>
         <translation>Récupère par ssh ce qu’une autre machine a enregistré pendant que celle-ci était éteinte</translation>
     </message>
+    <message>
+        <source>Access log (path or false)</source>
+        <translation>Journal d’accès (chemin ou false)</translation>
+    </message>
 </context>
 <context>
     <name>CompareWords</name>

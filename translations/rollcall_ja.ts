@@ -1709,6 +1709,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Fetches over ssh what another machine recorded while this one was off</source>
         <translation>このコンピューターの停止中に別のマシンが記録した内容を ssh で取得します</translation>
     </message>
+    <message>
+        <source>Access log (path or false)</source>
+        <translation>アクセスログ（パスまたは false）</translation>
+    </message>
 </context>
 <context>
     <name>CompareWords</name>

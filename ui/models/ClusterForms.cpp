@@ -111,6 +111,8 @@ QJsonValue FormField::fromText(const QString &typed) const
     const QString text = path.endsWith("expectBody"_L1) ? typed : typed.trimmed();
     if (text.isEmpty())
         return QJsonValue::Undefined;
+    if (path == "proxy.accessLog"_L1 && text.startsWith(u'{'))
+        return textUnless(QJsonValue::Object, text);
     if (kind == Kind::Number || kind == Kind::TextOrTrue)
         return textUnless(kind == Kind::Number ? QJsonValue::Double : QJsonValue::Bool, text);
     if (kind == Kind::List) {
@@ -144,6 +146,7 @@ QList<FormField> ClusterForms::network()
         for (auto it = proxy.values.begin(); it != proxy.values.end(); ++it)
             fields.append({u"proxy."_s + it.key(), u"%1 (%2)"_s.arg(it.key(), proxy.name), it.value()});
     }
+    fields.append({u"proxy.accessLog"_s, tr("Access log (path or false)"), {}, Kind::TextOrTrue});
     fields.append({u"proxy.statsUrl"_s, tr("Statistics page of HAProxy"), tr("None")});
     fields.append({u"proxy.login.user"_s, tr("User for that page"), tr("None")});
     fields.append({u"proxy.login.password"_s, tr("Password for that page"), tr("None"), Kind::Reference});

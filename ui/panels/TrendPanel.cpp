@@ -97,7 +97,10 @@ TrendPanel::View TrendPanel::suggestedView() const
 {
     if (relevance() == Relevance::General)
         return Users;
-    return m_users.rowCount() == 0 ? Chart : m_ofProblem.value_or(Users);
+    const bool isSeen = m_users.isCounted() || std::ranges::any_of(m_users.activities(), [](const ActivityState &each) {
+                            return each.perMinute || each.lastSuccess.isValid();
+                        });
+    return m_users.rowCount() == 0 ? Chart : m_ofProblem.value_or(isSeen ? Users : Chart);
 }
 
 void TrendPanel::openTrends(const QDateTime &from, const QDateTime &to)

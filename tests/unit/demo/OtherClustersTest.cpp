@@ -151,7 +151,7 @@ TEST_F(EveryProduct, IsListed)
     EXPECT_TRUE(DemoCluster::faultsOf(u"nope"_s).isEmpty());
     DemoCluster unknown(DemoCluster::Options{.product = u"nope"_s});
     EXPECT_EQ(unknown.start().error().message, u"no product of this name; there are mattermost, gitlab, portus, "
-                                               "wso2-apim, wso2-mi, generic, mixed"_s);
+                                               "wso2-apim, wso2-mi, generic, mattermost-free, mixed"_s);
     EXPECT_TRUE(unknown.clusterFile().isEmpty());
     EXPECT_FALSE(unknown.inject(u"node-crash"_s).ok());
     EXPECT_TRUE(unknown.mend().ok());

@@ -111,7 +111,7 @@ protected:
     FakeHttp::Reply reply(const HttpRequest &request)
     {
         const QString key = request.url.host() + request.url.path();
-        ++m_asked[key + (request.url.hasQuery() ? u"?"_s : QString())];
+        ++m_asked[key + (request.url.hasQuery() && request.url.query() != u"rollcall=1" ? u"?"_s : QString())];
         for (const QString &pattern : {key, request.url.host(), request.url.path()}) {
             if (const auto it = m_replies.find(pattern); it != m_replies.end())
                 return it->second;
