@@ -7,6 +7,7 @@
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Sources.h"
+#include "health/parts/LoggedParts.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartSubject.h"
 #include "health/wording/Wording.h"
@@ -127,6 +128,10 @@ bool IncidentTrack::isShownBy(const Problem &problem, qint64 allAwaySince) const
                (m_cameAt >= allAwaySince ||
                 std::ranges::count(incident.harms, QString(UserOutcome::Service), &Harm::subject) > 0);
     const PartKind *own = PartSubject::of(incident.code, incident.evidence).failing();
+    // The log's fault gives way to its symptom, which may not quote the log yet.
+    if (familyOf(incident.code) == Family::Logs && own && !problem.part && isOfFailedRequests(code) &&
+        partsAccountedForBy(problem.cause()).contains(own))
+        return true;
     return isOfFailedRequests(code) &&
            (own && problem.part ? own->kind == problem.part->kind
                                 : problem.activities().isEmpty() && isOfFailedRequests(incident.code));

@@ -75,7 +75,7 @@ TEST(Doubt, AChangedSiteUrlShowsWithinAMinute)
 {
     UsedSite site(UsedSite::Small);
     ASSERT_TRUE(site.cluster.changeSetting(u"ServiceSettings.SiteURL"_s, u"https://other.example.com"_s).ok());
-    ASSERT_TRUE(site.cluster.perform(NodeTask::Reload, u"node1"_s).ok());
+    ASSERT_TRUE(site.cluster.perform(DemoCluster::NodeTask::Reload, u"node1"_s).ok());
     site.run(1min);
     EXPECT_EQ(site.openAlerts().value(0).value(u"problem")[u"code"].toString(), u"proxy.origin_refused"_s);
 }
