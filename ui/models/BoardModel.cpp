@@ -407,8 +407,8 @@ void BoardModel::retire(TargetStatePtr state)
 
 void BoardModel::releaseRetired()
 {
-    constexpr std::size_t AtOnce = 64;
-    m_retired.resize(m_retired.size() - std::min(AtOnce, m_retired.size()));
+    constexpr std::size_t TilesAtOnce = 64;
+    m_retired.resize(m_retired.size() - std::min(TilesAtOnce, m_retired.size()));
     if (!m_retired.empty())
         QTimer::singleShot(0, this, &BoardModel::releaseRetired);
 }
