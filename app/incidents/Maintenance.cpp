@@ -3,6 +3,7 @@
 #include "incidents/Maintenance.h"
 
 #include <QJsonArray>
+#include <QTimeZone>
 
 namespace rollcall {
 
@@ -24,11 +25,14 @@ std::optional<std::pair<QDateTime, QDateTime>> MaintenanceWindow::next(const QDa
         return std::nullopt;
     if (repeat == Repeat::Once)
         return now < to ? std::optional(std::pair(from, to)) : std::nullopt;
-    const QDateTime begin = from.toLocalTime();
-    const QDateTime end = to.toLocalTime();
+    const auto local = [place = zone.isEmpty() ? QTimeZone() : QTimeZone(zone)](const QDateTime &time) {
+        return place.isValid() ? time.toTimeZone(place) : time.toLocalTime();
+    };
+    const QDateTime begin = local(from);
+    const QDateTime end = local(to);
     const int step = repeat == Repeat::Daily ? 1 : 7;
     // Starts one repetition earlier, because a window may last longer than the time between two repetitions.
-    qint64 n = std::max<qint64>(0, begin.daysTo(now.toLocalTime()) / step - begin.daysTo(end) / step - 1);
+    qint64 n = std::max<qint64>(0, begin.daysTo(local(now)) / step - begin.daysTo(end) / step - 1);
     for (;; ++n) {
         const QDateTime last = end.addDays(n * step);
         if (now < last)
@@ -55,6 +59,9 @@ QJsonObject toJson(const MaintenanceWindow &window)
 {
     return {{u"id"_s, window.id},
             {u"reason"_s, window.reason},
+            {u"notice"_s, window.notice},
+            {u"by"_s, window.by},
+            {u"zone"_s, QString::fromLatin1(window.zone)},
             {u"targets"_s, QJsonArray::fromStringList(window.targets)},
             {u"from"_s, window.from.toUTC().toString(Qt::ISODateWithMs)},
             {u"to"_s, window.to.toUTC().toString(Qt::ISODateWithMs)},
@@ -66,6 +73,9 @@ std::optional<MaintenanceWindow> maintenanceFrom(const QJsonObject &json)
     MaintenanceWindow window;
     window.id = json.value(u"id"_s).toString();
     window.reason = json.value(u"reason"_s).toString();
+    window.notice = json.value(u"notice"_s).toString();
+    window.by = json.value(u"by"_s).toString();
+    window.zone = json.value(u"zone"_s).toString().toLatin1();
     for (const auto target : json.value(u"targets"_s).toArray())
         window.targets.append(target.toString());
     window.from = QDateTime::fromString(json.value(u"from"_s).toString(), Qt::ISODateWithMs);

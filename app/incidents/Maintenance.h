@@ -22,6 +22,9 @@ struct MaintenanceWindow
     QDateTime from;      ///< start of the first occurrence
     QDateTime to;
     Repeat repeat = Repeat::Once; ///< at the same local time every day or week, regardless of daylight saving
+    QString notice = {};          ///< for users; the reason is not
+    QString by = {};
+    QByteArray zone = {}; ///< of that local time; empty: this computer's
 
     /// Whether it covers a target at that moment. An empty name asks for the cluster as a whole, which a window for
     /// single nodes does not cover.

@@ -84,11 +84,17 @@ QString recorderCommand(const RecorderSettings &recorder, const QString &from, c
     return u"rollcall history --from %1 --to %2 -- %3"_s.arg(from, to, shellLine({recorder.cluster}));
 }
 
-Agreement agreementOn(const RecorderSettings &recorder)
+QString sharingCommand(const RecorderSettings &recorder)
+{
+    return u"rollcall share -- "_s + shellLine({recorder.cluster});
+}
+
+Agreement agreementOn(const RecorderSettings &recorder, const QString &command)
 {
     HostMachine machine;
     machine.login = recorder.ssh;
-    return {Agreement::Kind::Commands, recorderCommand(recorder, u"TIME"_s, u"TIME"_s), destinationOf(machine)};
+    const QStringList all{recorderCommand(recorder, u"TIME"_s, u"TIME"_s), sharingCommand(recorder)};
+    return {Agreement::Kind::Commands, command.isEmpty() ? all.join(u'\n') : command, destinationOf(machine)};
 }
 
 std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)

@@ -18,8 +18,10 @@ Agreement agreementOn(const HostMachine &machine);
 
 /// The shell command that asks a recorder for a time range.
 QString recorderCommand(const RecorderSettings &recorder, const QString &from, const QString &to);
-/// That command, for any range.
-Agreement agreementOn(const RecorderSettings &recorder);
+/// The one that exchanges planned work with it.
+QString sharingCommand(const RecorderSettings &recorder);
+/// All that a window runs there, or only `command`.
+Agreement agreementOn(const RecorderSettings &recorder, const QString &command = {});
 
 /// For SshAccess. `agreements` must outlive the result.
 SshAccess::IsAgreed agreedCommands(const Agreements &agreements);

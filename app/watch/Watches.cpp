@@ -159,7 +159,10 @@ void Watches::startFetch(Entry &entry, const ClusterFile &file)
         return;
     entry.fetch.reset();
     entry.history->setFetchNote({});
-    if (file.extras->recorder && d->agreements && d->agreements->covers(agreementOn(*file.extras->recorder)))
+    const auto &recorder = file.extras->recorder;
+    if (recorder && d->agreements &&
+        d->agreements->covers(
+            agreementOn(*recorder, recorderCommand(*recorder, QStringLiteral("TIME"), QStringLiteral("TIME")))))
         entry.fetch = std::make_unique<RecorderFetch>(*entry.history, file, d->clock);
 }
 
@@ -187,7 +190,7 @@ AgreementRequest Watches::awaited(int index) const
     AgreementRequest request;
     request.agreements = at(index).watch->awaitedAgreements();
     if (const auto &recorder = at(index).watch->file().extras->recorder;
-        recorder && d->agreements && at(index).history && !at(index).fetch)
+        recorder && d->agreements && at(index).history && !d->agreements->covers(agreementOn(*recorder)))
         request.agreements.push_back(agreementOn(*recorder));
     if (d->agreements && !request.agreements.empty()) {
         request.groups = d->agreements->grouped(request.agreements);
