@@ -174,7 +174,7 @@ foreach(subject gossip history commands guide bundle report released)
 endforeach()
 # The fuzz targets on their stored inputs.
 rollcall_test(corpus fuzz/replay PRECOMPILED rollcall_test_health
-              LIBRARIES rollcall_core rollcall_setup rollcall_test_health)
+              LIBRARIES rollcall_core rollcall_alerts rollcall_setup rollcall_test_health)
 file(GLOB fuzz_targets RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS fuzz/*Fuzz.cpp)
 foreach(source IN LISTS fuzz_targets)
   string(REGEX REPLACE "^fuzz/|Fuzz.cpp$" "" name ${source})

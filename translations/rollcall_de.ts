@@ -17307,8 +17307,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         </translation>
     </message>
     <message>
-        <source>Fetching the history from the recorder needs your consent.</source>
-        <translation>Um den Verlauf vom Rekorder zu holen, ist Ihre Zustimmung nötig.</translation>
+        <source>Sharing history and planned work with the recorder needs your consent.</source>
+        <translation>Um Verlauf und geplante Arbeiten mit dem Rekorder auszutauschen, ist Ihre Zustimmung nötig.</translation>
     </message>
 </context>
 <context>
@@ -17990,6 +17990,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
         <translation>Dieses Fenster sendet Alarme, solange es offen ist. Ruhezeiten gelten dafür nicht.</translation>
+    </message>
+    <message>
+        <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
+        <translation>Solange der Rekorder einen Kanal erkennbar bedient, sendet dieses Fenster nur, was ihm entgeht.</translation>
     </message>
 </context>
 <context>
@@ -21311,6 +21315,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Schedule maintenance</source>
         <translation>Wartung planen</translation>
     </message>
+    <message>
+        <source>Optional; shown at the top of the status page</source>
+        <translation>Optional; steht oben auf der Statusseite</translation>
+    </message>
+    <message>
+        <source>Notice for &amp;users:</source>
+        <translation>Hinweis für Ben&amp;utzer:</translation>
+    </message>
+    <message>
+        <source>The end is in the past.</source>
+        <translation>Das Ende liegt in der Vergangenheit.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MissingSecretsCard</name>
@@ -22098,6 +22114,25 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderLink</name>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>Die Antwort ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>Der Rekorder verwendet ein neueres Format. Aktualisieren Sie Rollcall auf diesem Rechner.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -22756,6 +22791,45 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Do Without</source>
         <translation>Verzichten</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SharedPlans</name>
+    <message>
+        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
+        <translation>Wartungen, Bestätigungen und geführte Schritte erreichen den Rekorder %1 nicht. Er alarmiert also möglicherweise trotzdem. %2</translation>
+    </message>
+    <message>
+        <source>Give your consent on the board, or with rollcall trust.</source>
+        <translation>Stimmen Sie in der Übersicht oder mit rollcall trust zu.</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird aufgebaut…</translation>
+    </message>
+    <message>
+        <source>It cannot store them. Is its disk full?</source>
+        <translation>Er kann sie nicht speichern. Ist seine Festplatte voll?</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ. Correct the one that is wrong.</source>
+        <translation>Seine Uhr weicht von der dieses Rechners ab. Stellen Sie die falsch gehende.</translation>
+    </message>
+    <message>
+        <source>The recorder %1 watches a node named %2, which is not in your cluster file. Work on that node may still cause alerts.</source>
+        <translation>Der Rekorder %1 überwacht einen Knoten namens %2, der nicht in Ihrer Clusterdatei steht. Arbeiten daran können weiterhin Alarme auslösen.</translation>
+    </message>
+    <message>
+        <source>The recorder %1 is not sending alerts: its service has stopped, or its channels fail.</source>
+        <translation>Der Rekorder %1 sendet keine Alarme: Sein Dienst läuft nicht, oder seine Kanäle sind gestört.</translation>
+    </message>
+    <message>
+        <source>%1 has begun a procedure on this cluster. Talk to them before you change anything.</source>
+        <translation>%1 hat auf diesem Cluster ein Verfahren begonnen. Sprechen Sie sich ab, bevor Sie etwas ändern.</translation>
+    </message>
+    <message>
+        <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
+        <translation>%1 hat auf diesem Cluster „%2“ begonnen und ist bei „%3“. Sprechen Sie sich ab, bevor Sie etwas ändern.</translation>
     </message>
 </context>
 <context>

@@ -17307,8 +17307,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>resumen, inicio, tablero, dashboard, nodos, qué hacer ahora</translation>
     </message>
     <message>
-        <source>Fetching the history from the recorder needs your consent.</source>
-        <translation>Hace falta su consentimiento para obtener el historial del grabador.</translation>
+        <source>Sharing history and planned work with the recorder needs your consent.</source>
+        <translation>Hace falta su consentimiento para compartir el historial y los trabajos planificados con el grabador.</translation>
     </message>
 </context>
 <context>
@@ -17990,6 +17990,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
         <translation>Esta ventana envía alertas mientras esté abierta. Las horas de silencio no se aplican.</translation>
+    </message>
+    <message>
+        <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
+        <translation>Mientras el grabador atienda un canal, esta ventana solo envía lo que él no puede ver.</translation>
     </message>
 </context>
 <context>
@@ -21311,6 +21315,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Schedule maintenance</source>
         <translation>Programar un mantenimiento</translation>
     </message>
+    <message>
+        <source>Optional; shown at the top of the status page</source>
+        <translation>Opcional; encabeza la página de estado</translation>
+    </message>
+    <message>
+        <source>Notice for &amp;users:</source>
+        <translation>Aviso para &amp;usuarios:</translation>
+    </message>
+    <message>
+        <source>The end is in the past.</source>
+        <translation>La hora de fin ya ha pasado.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MissingSecretsCard</name>
@@ -22098,6 +22114,25 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderLink</name>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>No se puede iniciar ssh en este equipo.</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>El grabador no respondió a tiempo.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>No se puede leer la respuesta.</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>El grabador usa un formato más reciente. Actualice Rollcall en este equipo.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -22756,6 +22791,45 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Do Without</source>
         <translation>Omitir</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SharedPlans</name>
+    <message>
+        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
+        <translation>Los mantenimientos, los reconocimientos y los pasos guiados no llegan al grabador %1, así que puede seguir enviando alertas. %2</translation>
+    </message>
+    <message>
+        <source>Give your consent on the board, or with rollcall trust.</source>
+        <translation>Dé su consentimiento en el panel o con rollcall trust.</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Conectando…</translation>
+    </message>
+    <message>
+        <source>It cannot store them. Is its disk full?</source>
+        <translation>No puede guardarlos. ¿Tiene el disco lleno?</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ. Correct the one that is wrong.</source>
+        <translation>Su reloj no coincide con el de este equipo. Corrija el que esté mal.</translation>
+    </message>
+    <message>
+        <source>The recorder %1 watches a node named %2, which is not in your cluster file. Work on that node may still cause alerts.</source>
+        <translation>El grabador %1 vigila un nodo llamado %2 que no figura en su archivo de clúster. Los trabajos en ese nodo pueden seguir provocando alertas.</translation>
+    </message>
+    <message>
+        <source>The recorder %1 is not sending alerts: its service has stopped, or its channels fail.</source>
+        <translation>El grabador %1 no envía alertas: su servicio se ha detenido o sus canales fallan.</translation>
+    </message>
+    <message>
+        <source>%1 has begun a procedure on this cluster. Talk to them before you change anything.</source>
+        <translation>%1 ha iniciado un procedimiento en este clúster. Pónganse de acuerdo antes de cambiar nada.</translation>
+    </message>
+    <message>
+        <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
+        <translation>%1 ha iniciado «%2» en este clúster y va por «%3». Pónganse de acuerdo antes de cambiar nada.</translation>
     </message>
 </context>
 <context>

@@ -17307,8 +17307,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>vue d’ensemble, accueil, tableau de bord, nœuds, noeuds, que faire, à faire maintenant</translation>
     </message>
     <message>
-        <source>Fetching the history from the recorder needs your consent.</source>
-        <translation>Votre accord est nécessaire pour récupérer l’historique de l’enregistreur.</translation>
+        <source>Sharing history and planned work with the recorder needs your consent.</source>
+        <translation>Votre accord est nécessaire pour partager l’historique et les travaux planifiés avec l’enregistreur.</translation>
     </message>
 </context>
 <context>
@@ -17990,6 +17990,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
         <translation>Cette fenêtre envoie des alertes tant qu’elle est ouverte. Les heures calmes ne s’appliquent pas.</translation>
+    </message>
+    <message>
+        <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
+        <translation>Tant que l’enregistreur dessert un canal, cette fenêtre n’envoie que ce qui lui échappe.</translation>
     </message>
 </context>
 <context>
@@ -21311,6 +21315,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Schedule maintenance</source>
         <translation>Planifier une maintenance</translation>
     </message>
+    <message>
+        <source>Optional; shown at the top of the status page</source>
+        <translation>Facultatif&#xa0;; affiché en haut de la page d’état</translation>
+    </message>
+    <message>
+        <source>Notice for &amp;users:</source>
+        <translation>Avis aux &amp;utilisateurs&#xa0;:</translation>
+    </message>
+    <message>
+        <source>The end is in the past.</source>
+        <translation>L’heure de fin est déjà passée.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MissingSecretsCard</name>
@@ -22098,6 +22114,25 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderLink</name>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>L’enregistreur n’a pas répondu à temps.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>La réponse est illisible.</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>L’enregistreur utilise un format plus récent. Mettez Rollcall à niveau sur cet ordinateur.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -22756,6 +22791,45 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Do Without</source>
         <translation>S’en passer</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SharedPlans</name>
+    <message>
+        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
+        <translation>Les maintenances, les acquittements et les étapes guidées ne parviennent pas à l’enregistreur %1, qui risque donc d’alerter quand même. %2</translation>
+    </message>
+    <message>
+        <source>Give your consent on the board, or with rollcall trust.</source>
+        <translation>Donnez votre accord sur le tableau de bord ou avec rollcall trust.</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Connexion en cours…</translation>
+    </message>
+    <message>
+        <source>It cannot store them. Is its disk full?</source>
+        <translation>Il ne peut pas les enregistrer. Son disque est-il plein&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ. Correct the one that is wrong.</source>
+        <translation>Son horloge diffère de celle de cet ordinateur. Corrigez celle qui est déréglée.</translation>
+    </message>
+    <message>
+        <source>The recorder %1 watches a node named %2, which is not in your cluster file. Work on that node may still cause alerts.</source>
+        <translation>L’enregistreur %1 surveille un nœud nommé %2, absent de votre fichier de cluster. Une intervention sur ce nœud peut encore déclencher des alertes.</translation>
+    </message>
+    <message>
+        <source>The recorder %1 is not sending alerts: its service has stopped, or its channels fail.</source>
+        <translation>L’enregistreur %1 n’envoie pas d’alertes&#xa0;: son service est arrêté ou ses canaux sont en échec.</translation>
+    </message>
+    <message>
+        <source>%1 has begun a procedure on this cluster. Talk to them before you change anything.</source>
+        <translation>%1 a lancé une procédure sur ce cluster. Concertez-vous avant de modifier quoi que ce soit.</translation>
+    </message>
+    <message>
+        <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
+        <translation>%1 a lancé «&#xa0;%2&#xa0;» sur ce cluster et en est à «&#xa0;%3&#xa0;». Concertez-vous avant de modifier quoi que ce soit.</translation>
     </message>
 </context>
 <context>

@@ -17089,8 +17089,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>概要, ホーム, ダッシュボード, ノード, 対処方法, 今すぐ行う対処, board, overview</translation>
     </message>
     <message>
-        <source>Fetching the history from the recorder needs your consent.</source>
-        <translation>レコーダーから履歴を取得するには同意が必要です。</translation>
+        <source>Sharing history and planned work with the recorder needs your consent.</source>
+        <translation>履歴と計画作業をレコーダーと共有するには同意が必要です。</translation>
     </message>
 </context>
 <context>
@@ -17767,6 +17767,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
         <translation>このウィンドウは、開いている間アラートを送信します。通知の休止時間は適用されません。</translation>
+    </message>
+    <message>
+        <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
+        <translation>レコーダーがチャンネルを担当している間、このウィンドウはレコーダーが検知できないものだけを送信します。</translation>
     </message>
 </context>
 <context>
@@ -21079,6 +21083,18 @@ No output: nothing since the last boot points to memory.</source>
         <source>Schedule maintenance</source>
         <translation>メンテナンスの予定を追加</translation>
     </message>
+    <message>
+        <source>Optional; shown at the top of the status page</source>
+        <translation>任意。ステータスページの先頭に表示されます</translation>
+    </message>
+    <message>
+        <source>Notice for &amp;users:</source>
+        <translation>ユーザーへのお知らせ(&amp;U):</translation>
+    </message>
+    <message>
+        <source>The end is in the past.</source>
+        <translation>終了日時が過去になっています。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MissingSecretsCard</name>
@@ -21864,6 +21880,25 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderLink</name>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>このコンピューターで ssh を起動できません。</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>時間内に応答がありませんでした。</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>応答を読み取れません。</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>より新しい形式が使われています。このコンピューターの Rollcall をアップグレードしてください。</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -22521,6 +22556,45 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Do Without</source>
         <translation>使用しない</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SharedPlans</name>
+    <message>
+        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
+        <translation>メンテナンス、確認済みの情報、ガイドの手順がレコーダー %1 に届かないため、アラートが送信される可能性があります。%2</translation>
+    </message>
+    <message>
+        <source>Give your consent on the board, or with rollcall trust.</source>
+        <translation>ボードまたは rollcall trust で同意してください。</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>接続中…</translation>
+    </message>
+    <message>
+        <source>It cannot store them. Is its disk full?</source>
+        <translation>保存できません。ディスクに空きがあるか確認してください。</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ. Correct the one that is wrong.</source>
+        <translation>この端末と時計がずれています。誤っている方を修正してください。</translation>
+    </message>
+    <message>
+        <source>The recorder %1 watches a node named %2, which is not in your cluster file. Work on that node may still cause alerts.</source>
+        <translation>レコーダー %1 は、クラスターファイルにないノード %2 を監視しています。このノードでの作業はアラートの原因になることがあります。</translation>
+    </message>
+    <message>
+        <source>The recorder %1 is not sending alerts: its service has stopped, or its channels fail.</source>
+        <translation>レコーダー %1 はアラートを送信していません。サービスが停止しているか、チャンネルに障害があります。</translation>
+    </message>
+    <message>
+        <source>%1 has begun a procedure on this cluster. Talk to them before you change anything.</source>
+        <translation>%1 がこのクラスターで手順を開始しています。変更する前に連絡を取ってください。</translation>
+    </message>
+    <message>
+        <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
+        <translation>%1 がこのクラスターで「%2」を開始し、現在は「%3」を実施中です。変更する前に連絡を取ってください。</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 
 #include "alerts/AlertPrivacy.h"
 #include "alerts/AlertText.h"
+#include "cluster/ClusterDigest.h"
 #include "diagnosis/Report.h"
 #include "health/catalogue/Entry.h"
 #include "incidents/IncidentJson.h"
@@ -22,12 +23,12 @@ QStringList causeDigests(const Incident &incident)
                              ? QString()
                              : TargetFault{.code = incident.code, .subject = subjectOf(incident.evidence)}.kin();
     const QJsonValue log = incident.evidence[u"log"];
-    QStringList digests{alertFileName({kind}), alertFileName({kind + incident.evidence[u"reason"].toString() +
-                                                              log[u"known"].toString() + log[u"reason"].toString()})};
+    QStringList digests{nameDigest({kind}), nameDigest({kind + incident.evidence[u"reason"].toString() +
+                                                        log[u"known"].toString() + log[u"reason"].toString()})};
     if (const QJsonValue change = incident.evidence[u"change"]; change.isObject())
-        digests << alertFileName({u"change "_s + subjectOf(change.toObject())});
+        digests << nameDigest({u"change "_s + subjectOf(change.toObject())});
     if (incident.evidence.contains(u"starved"))
-        digests << alertFileName({u"starved"_s});
+        digests << nameDigest({u"starved"_s});
     return digests;
 }
 
@@ -75,13 +76,16 @@ QJsonObject AlertLedger::stored() const
 {
     QJsonArray open;
     QJsonArray unverified;
-    for (const Told &told : m_told)
+    for (const Told &told : m_told) {
+        if (told.isLeft)
+            continue;
         (told.isUnverified ? unverified : open)
             .append(QJsonObject{{u"current"_s, toJson(told.current)},
                                 {u"incident"_s, toJson(told.said)},
                                 {u"impact"_s, toJson(UserImpact{told.impact, {}, {}})},
                                 {u"causes"_s, QJsonArray::fromStringList(told.causes)},
                                 {u"status"_s, int(told.isUnverified)}});
+    }
     const QJsonObject json{{u"told"_s, open}, {u"ended"_s, unverified}, {u"step"_s, m_step}};
     return m_state ? withoutPeople(json, *m_state) : json;
 }
@@ -95,7 +99,7 @@ void AlertLedger::introduce(const QJsonArray &waiting)
 }
 
 QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-                             const QJsonObject &step, TimePoint now)
+                             const QJsonObject &step, TimePoint now, const OtherSender &recorder)
 {
     if (state->isPaused || state->isFirstSweep || (!incidents.hasLooked() && !state->isOffline))
         return {};
@@ -108,11 +112,21 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     }
     m_told.remove_if([&](Told &told) {
         const Incident &incident = incidents.continuationOf(told.current).incident;
+        if (told.isLeft && recorder.isThere()) {
+            told.current = incident;
+            return incident.code == Code::UpgradeHeld ||
+                   (!incident.isOpen() && incident.closedAt.secsTo(state->utc) > 120) ||
+                   (recorder.presence == OtherSender::Presence::Serving &&
+                    !recorder.hasAlert(told.said.problem.value(u"id").toString()));
+        }
+        if (told.isLeft && state->isOffline)
+            return false;
         const auto main = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
         if (incident.isOpen() && main != m_told.end() && &*main != &told)
             return endsAsEffect(told, *main, now);
         m_hasChanged |= incident.key != told.current.key || incident.faults != told.current.faults ||
-                        incident.usual.isEmpty() != told.current.usual.isEmpty();
+                        incident.usual.isEmpty() != told.current.usual.isEmpty() ||
+                        incident.effects.size() != told.current.effects.size();
         told.current = incident;
         if (!incident.isOpen() || (!incident.obstacle.isEmpty() && !std::exchange(told.isUnverified, true)))
             tellEnd(told, incident);
@@ -120,11 +134,12 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     });
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
     auto settledAt = std::exchange(m_settledAt, {});
+    auto awaited = std::exchange(m_awaitedSince, {});
     for (const IncidentTrack &track : incidents.tracks()) {
         const auto found = std::ranges::find(diagnosis->problems, track.problemId, &Problem::id);
         const Problem *problem = found == diagnosis->problems.end() ? nullptr : &*found;
         // One that has gone since the last turn is still told, because the history will list it.
-        if (!problem && !settledAt.contains(track.incident.key))
+        if (!problem && !settledAt.contains(track.incident.key) && !awaited.contains(track.incident.key))
             continue;
         Incident incident = track.incident;
         incident.acknowledgement = silences.acknowledgementOf(incident);
@@ -137,6 +152,9 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
             std::max(problem ? problem->severity : incident.severity, Severity::Warning) < m_least)
             continue;
         const auto told = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
+        if ((told == m_told.end() || told->isLeft) &&
+            leavesTo(recorder, incident, problem, awaited.try_emplace(incident.key, now).first->second, now))
+            continue;
         if (told == m_told.end() && (problem || (incident.isOpen() && incident.problem.contains(u"id"))))
             tell(m_told.emplace_back(), incident, problem, now);
         else if (problem &&
@@ -148,6 +166,33 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     for (QJsonValueRef alert : m_due)
         alert = withoutPeople(alert.toObject(), *state);
     return std::exchange(m_due, {});
+}
+
+/// The recorder gets the time that it needs to see the fault. If it says nothing by then, it cannot see it.
+bool AlertLedger::leavesTo(const OtherSender &recorder, const Incident &incident, const Problem *problem,
+                           TimePoint since, TimePoint now)
+{
+    if (incident.code == Code::SelfOffline) // the cluster is still watched
+        return recorder.presence != OtherSender::Presence::None;
+    if (!recorder.isThere() || incident.code == Code::UpgradeHeld)
+        return false;
+    if (const auto id = recorder.alertOn(incident, problem ? problem->severity : incident.severity)) {
+        const auto isKnown = [&](const Told &each) {
+            return each.current.key == incident.key || each.said.problem[u"id"] == *id;
+        };
+        if (problem && !id->isEmpty() && std::ranges::none_of(m_told, isKnown)) {
+            Told &told = m_told.emplace_back();
+            told.said.problem[u"id"] = *id;
+            tell(told, incident, problem, now);
+            m_due.removeLast();
+            told.isLeft = true;
+        }
+        return true;
+    }
+    if (incident.isOpen())
+        m_awaitedSince[incident.key] = since;
+    const ClusterFile &file = *m_state->file;
+    return !problem || now < since + 2 * file.interval + std::chrono::minutes(1);
 }
 
 /// An alert that turned out to tell of an effect does not wait for the end of its cause, which may take days.

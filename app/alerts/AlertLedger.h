@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/AlertFiles.h"
+#include "alerts/sharing/AlertSilences.h"
+#include "alerts/sharing/OtherSender.h"
 #include "diagnosis/UserImpact.h"
 
 #include <QJsonArray>
@@ -27,13 +28,13 @@ public:
     QJsonObject stored() const;
     /// Whether stored() has changed without a message since the last call.
     bool takeChange() { return std::exchange(m_hasChanged, false); }
-    bool hasOpenAlerts() const { return !m_step.isEmpty() || !m_told.empty(); }
+    bool hasOpenAlerts() const { return !m_step.isEmpty() || !std::ranges::all_of(m_told, &Told::isLeft); }
     /// The receiver is another one. It gets an update on each open problem that none of `waiting` is about.
     void introduce(const QJsonArray &waiting);
 
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
     QJsonArray take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-                    const QJsonObject &step, TimePoint now);
+                    const QJsonObject &step, TimePoint now, const OtherSender &recorder = {});
 
 private:
     struct Told
@@ -46,8 +47,11 @@ private:
         bool isNewToReceiver = false;
         int updates = 0;
         TimePoint toldAt;
+        bool isLeft = false; ///< the recorder told it; this ledger goes on with it if the recorder is lost
     };
 
+    bool leavesTo(const OtherSender &recorder, const Incident &incident, const Problem *problem, TimePoint since,
+                  TimePoint now);
     bool endsAsEffect(Told &effect, const Told &cause, TimePoint now);
     bool isUpdateDue(const Told &told, const Incident &incident, const Problem &problem, TimePoint now) const;
     void tell(Told &told, const Incident &incident, const Problem *problem, TimePoint now);
@@ -58,8 +62,9 @@ private:
     Severity m_least;
     ClusterStatePtr m_state;
     std::list<Told> m_told;
-    std::map<QString, TimePoint> m_settledAt; ///< by the incident's key
-    QJsonObject m_step;                       ///< the waiting step that was told
+    std::map<QString, TimePoint> m_settledAt;    ///< by the incident's key
+    std::map<QString, TimePoint> m_awaitedSince; ///< what the recorder has yet to tell
+    QJsonObject m_step;                          ///< the waiting step that was told
     QJsonArray m_due;
     bool m_hasChanged = false;
 };

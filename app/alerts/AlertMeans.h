@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/AlertFiles.h"
 #include "net/HttpClient.h"
 #include "trust/Agreements.h"
 #include "trust/SecretStores.h"
-#include <QStandardPaths>
 
 namespace rollcall {
 
@@ -17,8 +17,7 @@ struct AlertMeans
     SecretStores secrets;
     const Agreements &agreements;
     /// For the queues, which all processes of this user share.
-    QString folder =
-        QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/rollcall/alerts");
+    QString folder = usualAlertFolder();
 };
 
 } // namespace rollcall

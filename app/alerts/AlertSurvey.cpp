@@ -13,22 +13,13 @@ bool hasSameChannels(const ClusterFile &one, const ClusterFile &other)
            one.httpProxy == other.httpProxy;
 }
 
-void AlertSurvey::refreshFolder(const ClusterFile &file, const QString &folder, const std::optional<QJsonObject> &own,
-                                const QDateTime &now)
+void AlertSurvey::refreshStep(const ClusterFile &file, const QDateTime &now)
 {
     constexpr qint64 StepSeconds = 15;
     if (!m_stepReadAt.isValid() || std::abs(m_stepReadAt.secsTo(now)) >= StepSeconds) {
         m_stepReadAt = now;
         step = waitingStepOf(file, now);
     }
-    if (!own) {
-        const Result<QJsonObject> stored = readAlertFile(silencesIn(folder));
-        silences = stored ? stored.value() : QJsonObject();
-    } else if ((m_folder != folder || silences != *own) && writeAlertFile(silencesIn(folder), *own)) {
-        m_folder = folder;
-        silences = *own;
-    }
-    areSilencesUnsaved = own && (m_folder != folder || silences != *own);
 }
 
 void AlertSurvey::refreshFile(const QString &path)

@@ -3,8 +3,8 @@
 #include "alerts/ClusterAlerts.h"
 #include "alerts/Outbox.h"
 #include "alerts/Receivers.h"
+#include "cluster/ClusterDigest.h"
 #include "cluster/ExtraSettings.h"
-#include "history/ClusterHistory.h"
 #include "platform/BackgroundTask.h"
 #include "trust/ChannelAgreements.h"
 #include <QFileInfo>
@@ -16,15 +16,6 @@ namespace rollcall {
 using namespace std::chrono_literals;
 
 namespace {
-
-/// The same for copies of a cluster file.
-QString alertFolderName(const ClusterFile &file)
-{
-    if (const auto &pods = file.kubernetes)
-        return alertFileName({file.name, pods->context, pods->space, pods->selector});
-    return alertFileName(
-        {file.name, (file.hasProxy() || file.nodes.empty() ? file.publicUrl : file.nodes.front().url).toString()});
-}
 
 /// What stays the same when a channel's URL, server or severity changes.
 QStringList slotOfChannel(const AlertChannel &channel, const ClusterFile &file)
@@ -53,24 +44,16 @@ struct ClusterAlerts::Line
     QString failure;
 };
 
-ClusterAlerts::ClusterAlerts(AlertMeans means, IncidentTracker &incidents, QString path, const ClusterHistory *history)
+ClusterAlerts::ClusterAlerts(AlertMeans means, IncidentTracker &incidents, QString path, ClusterHistory *history,
+                             Role role)
     : m_means(std::move(means)),
       m_incidents(incidents),
       m_path(std::move(path)),
-      m_history(history),
+      m_role(role),
+      m_plans(m_means.clock, role == Role::Recorder ? nullptr : &m_means.agreements, m_means.folder),
+      m_binding(m_plans, incidents, history),
       m_timer(m_means.clock.makeTimer([this] { turn(); }))
-{
-    if (!history)
-        return;
-    const auto share = [this] {
-        AlertSilences silences{m_history->maintenance(), m_history->openIncidents()};
-        std::erase_if(silences.acknowledged, [](const Incident &incident) { return !incident.acknowledgement; });
-        if (const QJsonObject now = silences.stored(); std::exchange(m_ownSilences, now) != now && m_state)
-            survey();
-    };
-    connect(history, &ClusterHistory::incidentsChanged, this, share);
-    connect(history, &ClusterHistory::maintenanceChanged, this, share);
-}
+{}
 
 ClusterAlerts::~ClusterAlerts() = default;
 
@@ -88,8 +71,9 @@ void ClusterAlerts::take(const ClusterStatePtr &state)
 {
     const ClusterStatePtr before = std::exchange(m_state, state);
     if (!before || (before->file != state->file && (!hasSameChannels(*before->file, *state->file) ||
-                                                    alertFolderName(*before->file) != alertFolderName(*state->file))))
+                                                    clusterDigest(*before->file) != clusterDigest(*state->file))))
         refresh();
+    m_plans.look(state->file);
     if (m_means.clock.now() - m_surveyedAt >= 5s) // without channels there is no timer
         survey();
 }
@@ -98,7 +82,7 @@ void ClusterAlerts::refresh()
 {
     if (!m_state)
         return;
-    m_folder = m_means.folder + u'/' + alertFolderName(*m_state->file);
+    m_folder = m_means.folder + u'/' + clusterDigest(*m_state->file);
     m_survey.edited.reset();
     std::vector<std::unique_ptr<Line>> former = std::exchange(m_lines, {});
     for (const AlertChannel &channel : channelsOf(*m_state->file)) {
@@ -121,9 +105,9 @@ void ClusterAlerts::survey()
     runInBackground<Answer>(
         this,
         [next = m_survey, file = m_state->file, path = m_path, folder = m_lines.empty() ? QString() : m_folder,
-         own = m_ownSilences, utc = m_means.clock.utc()]() mutable {
+         utc = m_means.clock.utc()]() mutable {
             if (!folder.isEmpty())
-                next.refreshFolder(*file, folder, own, utc);
+                next.refreshStep(*file, utc);
             next.refreshFile(path);
             return Answer(next, QFileInfo(path).isFile() ? QFileInfo(path).canonicalFilePath() : folder);
         },
@@ -147,11 +131,12 @@ void ClusterAlerts::turn()
         survey();
     if (m_owner.isEmpty() && now - m_surveyedAt > 10s) // the disk hangs
         m_owner = m_folder;
-    const AlertSilences silences = AlertSilences::from(m_ownSilences.value_or(m_survey.silences));
+    m_plans.look(m_state->file);
     for (const std::unique_ptr<Line> &line : m_lines) {
         open(*line);
         if (line->outbox)
-            line->outbox->turn(m_state, m_incidents, silences, m_survey.step);
+            line->outbox->turn(m_state, m_incidents, m_plans.silences(), m_survey.step,
+                               m_plans.senderOf(line->outbox->name()));
         else if (line->access && m_beats)
             beat(*line);
     }
@@ -171,7 +156,8 @@ void ClusterAlerts::open(Line &line)
         line.secrets = std::make_unique<ChannelSecrets>(m_means, *m_state->file, line.channel, [] {});
         line.readAt = now;
     }
-    if (!line.secrets || m_owner.isEmpty() || (line.secrets->isPending() && now - line.readAt < 20s))
+    if (!line.secrets || m_owner.isEmpty() || (line.secrets->isPending() && now - line.readAt < 20s) ||
+        (!m_plans.isLoaded() && now - line.readAt < 10s))
         return;
     const Result<ChannelAccess> access = line.secrets->access();
     if (!line.secrets->isPending())
@@ -192,7 +178,7 @@ void ClusterAlerts::open(Line &line)
     if (line.outbox) {
         line.outbox->moveTo(*line.access, m_folder);
     } else if (line.channel.kind != "heartbeat"_L1) {
-        const QString trail = alertFileName(slotOfChannel(line.channel, *m_state->file) << m_owner);
+        const QString trail = nameDigest(slotOfChannel(line.channel, *m_state->file) << m_owner);
         line.outbox =
             std::make_unique<Outbox>(m_means, *line.access, m_folder, u"%1/%2.trail"_s.arg(m_means.folder, trail));
     }
@@ -224,13 +210,13 @@ void ClusterAlerts::collectTroubles()
         if (const QString failure = line->outbox ? line->outbox->trouble() : line->failure; !failure.isEmpty())
             troubles << tr("The alert channel %1 is failing: %2").arg(channelLabel(line->channel), failure);
         // In the window this would stay on the board, so there it ends once the advice is followed.
-        if (line->isOnCluster && !(hasOther && m_history))
+        if (line->isOnCluster && !(hasOther && m_role == Role::Window))
             troubles << u"%1: %2"_s.arg(channelLabel(line->channel), ownClusterWarning());
         if (line->access && isPagerWithoutEnd(*line->access))
             troubles << tr("%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.")
                             .arg(channelLabel(line->channel));
     }
-    if (m_survey.areSilencesUnsaved && !m_lines.empty())
+    if (m_plans.isUnsaved() && !m_lines.empty())
         troubles << tr("%1 cannot be written, so alerts may ignore acknowledgements and maintenance windows.")
                         .arg(silencesIn(m_folder));
     if (m_survey.isFileBroken)

@@ -4,6 +4,7 @@
 
 #include "alerts/AlertMeans.h"
 #include "alerts/AlertSurvey.h"
+#include "alerts/sharing/PlanBinding.h"
 #include "health/state/ClusterState.h"
 #include <QJsonObject>
 #include <QObject>
@@ -13,16 +14,17 @@ namespace rollcall {
 class ClusterHistory;
 class IncidentTracker;
 
-/// Serves the channels and the heartbeat of one watched cluster. Without any, it stores nothing.
+/// Serves the channels and the heartbeat of one watched cluster. It leaves to a recorder what that is seen to send.
 class ClusterAlerts final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// `history` has the acknowledgements and maintenance windows; without it, those that a window has stored hold.
-    /// `path` is that of the cluster file, if it has one.
-    ClusterAlerts(AlertMeans means, IncidentTracker &incidents, QString path = {},
-                  const ClusterHistory *history = nullptr);
+    enum class Role { Window, Command, Recorder };
+
+    /// `path` is that of the cluster file, if it has one. `history`, if there is one, has `incidents`.
+    ClusterAlerts(AlertMeans means, IncidentTracker &incidents, QString path = {}, ClusterHistory *history = nullptr,
+                  Role role = Role::Command);
     ~ClusterAlerts() override;
 
     /// Call with each snapshot.
@@ -33,6 +35,7 @@ public:
     /// For a process that must not pass for the standing watch.
     void omitHeartbeat() { m_beats = false; }
     const AlertMeans &means() const { return m_means; }
+    SharedPlans &plans() { return m_plans; }
     /// One line for each channel that fails, or that depends on the cluster itself.
     const QStringList &troubles() const { return m_troubles; }
     /// Whether this process has a message to deliver, or an alert to end.
@@ -57,7 +60,9 @@ private:
     IncidentTracker &m_incidents;
     QString m_path;
     QString m_owner; ///< the same for every spelling of m_path; empty before the first survey
-    const ClusterHistory *m_history;
+    Role m_role;
+    SharedPlans m_plans;
+    PlanBinding m_binding;
     ClusterStatePtr m_state;
     QString m_folder;
     std::vector<std::unique_ptr<Line>> m_lines;
@@ -66,7 +71,6 @@ private:
     bool m_isSurveying = false;
     bool m_beats = true;
     QStringList m_troubles;
-    std::optional<QJsonObject> m_ownSilences; ///< once the history is loaded
     std::unique_ptr<Timer> m_timer;
 };
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/Outbox.h"
 #include "alerts/Receivers.h"
+#include "cluster/ClusterDigest.h"
 #include "cluster/ExtraSettings.h"
 #include <QFileInfo>
 
@@ -39,9 +40,14 @@ void Outbox::moveTo(const ChannelAccess &access, const QString &folder)
     const QStringList destination{channel.kind,
                                   QString::fromUtf8(access.url.reveal()) + QString::fromUtf8(access.key.reveal()),
                                   channel.server.toString(), severityName(leastSeverityOf(channel))};
-    const QString path = u"%1/%2.json"_s.arg(folder, alertFileName(destination + channel.to));
+    const QString path = u"%1/%2.json"_s.arg(folder, nameDigest(destination + channel.to));
     if (std::exchange(m_place.path, path) != path)
         m_mustVisit = true;
+}
+
+QString Outbox::name() const
+{
+    return QFileInfo(m_place.path).baseName();
 }
 
 QJsonObject Outbox::stored() const
@@ -56,13 +62,13 @@ void Outbox::load(const QJsonObject &content)
 {
     m_queue = AlertQueue(m_means.clock, content);
     m_ledger.emplace(leastSeverityOf(m_access.channel), content);
-    m_receiver = QFileInfo(m_place.path).baseName();
+    m_receiver = name();
     if (content["receiver"_L1].toString(m_receiver) != m_receiver)
         m_ledger->introduce(content["queue"_L1].toArray());
 }
 
 void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-                  const QJsonObject &step)
+                  const QJsonObject &step, const OtherSender &recorder)
 {
     constexpr std::chrono::seconds LongestWait(10);
     const TimePoint now = m_means.clock.now();
@@ -81,7 +87,7 @@ void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, cons
             load({});
     }
     if (m_ledger && (!m_mustVisit || isDiskStuck)) {
-        const QJsonArray alerts = m_ledger->take(state, incidents, silences, step, now);
+        const QJsonArray alerts = m_ledger->take(state, incidents, silences, step, now, recorder);
         for (const QJsonValue alert : alerts) {
             if (isMeantFor(m_access, alert.toObject()))
                 m_queue.add(alert.toObject());

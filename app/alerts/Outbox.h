@@ -22,7 +22,9 @@ public:
     void moveTo(const ChannelAccess &access, const QString &folder);
     /// Sends at most one message. Call it once a second, which is the pace that chat services allow.
     void turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-              const QJsonObject &step);
+              const QJsonObject &step, const OtherSender &recorder = {});
+    /// The same on every computer that has this channel.
+    QString name() const;
     /// Why messages do not arrive or are not safe, whichever process sends them; empty if all is well.
     QString trouble() const { return m_queue.trouble().isEmpty() ? m_storeTrouble : m_queue.trouble(); }
     bool hasFailed() const { return m_queue.hasFailed(); }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/Receivers.h"
-#include "alerts/AlertFiles.h"
 #include "alerts/AlertText.h"
+#include "cluster/ClusterDigest.h"
 #include <QJsonArray>
 #include <QRegularExpression>
 
@@ -91,7 +91,7 @@ QString appriseUrlsOf(const ChannelAccess &access, const QJsonObject &alert)
     // Otherwise Apprise looks for the alert to close by its title, which has changed by then.
     const QJsonValue problem = alert["problem"_L1];
     const QString alias =
-        alertFileName({problem["id"_L1].toString(alert["id"_L1].toString()), problem["since"_L1].toString()});
+        nameDigest({problem["id"_L1].toString(alert["id"_L1].toString()), problem["since"_L1].toString()});
     for (QString &url : urls) {
         if (url.startsWith("opsgenie:"_L1, Qt::CaseInsensitive) && !url.contains(named))
             url += (url.contains(u'?') ? u"&alias=rollcall-"_s : u"?alias=rollcall-"_s) + alias;

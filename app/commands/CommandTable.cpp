@@ -13,11 +13,13 @@
 #include "commands/GuideCommand.h"
 #include "commands/HistoryCommand.h"
 #include "commands/LogsCommand.h"
+#include "commands/MaintenanceCommand.h"
 #include "commands/NotifyCommand.h"
 #include "commands/PlainManual.h"
 #include "commands/PlainReport.h"
 #include "commands/ReplayCommand.h"
 #include "commands/ReportCommand.h"
+#include "commands/ShareCommand.h"
 #include "commands/TrustCommand.h"
 #include "commands/WatchCommand.h"
 
@@ -62,6 +64,19 @@ constexpr std::array Commands{
             "Exit status: 0 all were accepted, 2 one was not.\n"_L1,
         .examples = {{{"Test the channels"_L1, "notify production.json --test"_L1},
                       {"Print their answers as JSON"_L1, "notify production.json --test --json"_L1}}}},
+    CommandRow{
+        .name = "maintenance"_L1,
+        .options = MaintenanceCommand::options,
+        .read = MaintenanceCommand::readArguments,
+        .usage = "maintenance FILE"_L1,
+        .summary = "Begin, list or end maintenance, during which nobody is alerted"_L1,
+        .details =
+            "It applies to your own window and watch, to the cluster's recorder, and to all who use that.\n"
+            "Without --for or --end, it lists the windows that are running or planned.\n\n"
+            "Exit status: 0 done, 1 done on this computer, but the recorder may not know, 3 it cannot be stored.\n"_L1,
+        .examples = {{{"Silence the cluster, and tell its users"_L1,
+                       "maintenance production.json --for 30m --notice 'Back at 18:00'"_L1},
+                      {"End it early"_L1, "maintenance production.json --end"_L1}}}},
     CommandRow{.name = "audit"_L1,
                .options = AuditCommand::options,
                .read = AuditCommand::readArguments,
@@ -176,6 +191,15 @@ constexpr std::array Commands{
                    "Exit status: 0 printed, 3 no history is kept or it cannot be read.\n"_L1,
                .examples = {{{"See whether a history is kept"_L1, "history production.json"_L1},
                              {"Start at a given time"_L1, "history production.json --from 2025-11-20T18:00:00Z"_L1}}}},
+    CommandRow{.name = "share"_L1,
+               .read = ShareCommand::readArguments,
+               .usage = "share FILE"_L1,
+               .summary = "Exchange planned work with another machine's window"_L1,
+               .details =
+                   "The window runs this on its recorder, over ssh, and talks to it on standard input and output.\n\n"
+                   "Exit status: 0 the window has left, 3 it has another cluster or cannot be understood.\n"_L1,
+               .examples = {{{"See whether a window could connect"_L1, "share production.json </dev/null"_L1},
+                             {"Only set the exit status"_L1, "share production.json </dev/null >/dev/null"_L1}}}},
     CommandRow{.name = "gossip"_L1,
                .options = GossipCommand::options,
                .read = GossipCommand::readArguments,

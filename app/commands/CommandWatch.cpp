@@ -3,6 +3,7 @@
 #include "commands/CommandWatch.h"
 
 #include "alerts/ClusterAlerts.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/PipedClusterFile.h"
 #include "commands/Command.h"
 #include "commands/TrustQuestion.h"
@@ -67,6 +68,8 @@ Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invoc
         engine->m_agreements.agreeForThisRun(agreementsFor(file.value()));
     if (invocation.trusts)
         engine->m_agreements.agreeForThisRun(hostAgreementsFor(file.value()));
+    if (const auto &recorder = file.value().extras->recorder; recorder && invocation.trusts)
+        engine->m_agreements.agreeForThisRun({agreementOn(*recorder)});
     if (!hasTerminal())
         engine->m_agreements.agreeToOwnVariables();
     options.agreements = &engine->m_agreements;
@@ -94,9 +97,10 @@ std::vector<Agreement> CommandWatch::awaited(bool isForLogs) const
     return awaited;
 }
 
-std::unique_ptr<ClusterAlerts> CommandWatch::sendAlerts(Output &errors)
+std::unique_ptr<ClusterAlerts> CommandWatch::sendAlerts(Output &errors, ClusterHistory *history)
 {
-    auto made = std::make_unique<ClusterAlerts>(alertMeans(), m_watch->incidents(), m_path);
+    auto made = std::make_unique<ClusterAlerts>(alertMeans(), m_watch->incidents(), m_path, history,
+                                                history ? ClusterAlerts::Role::Recorder : ClusterAlerts::Role::Command);
     ClusterAlerts *alerts = made.get();
     QObject::connect(m_watch.get(), &Watch::stateChanged, alerts, [this, alerts] { alerts->take(m_watch->state()); });
     QObject::connect(alerts, &ClusterAlerts::troublesChanged, alerts,

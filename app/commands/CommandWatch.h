@@ -14,6 +14,7 @@
 namespace rollcall {
 
 class ClusterAlerts;
+class ClusterHistory;
 class Output;
 
 /// Loads the cluster file. All its faults are reported in a single line, as the contract requires.
@@ -35,7 +36,7 @@ public:
         return {m_clock, *m_http, {m_keychain.get(), m_environment.get(), m_files.get()}, m_agreements};
     }
     /// For as long as the result lives. Troubles of the channels go to `errors`.
-    std::unique_ptr<ClusterAlerts> sendAlerts(Output &errors);
+    std::unique_ptr<ClusterAlerts> sendAlerts(Output &errors, ClusterHistory *history = nullptr);
     /// The agreements that the file still needs.
     std::vector<Agreement> awaited(bool isForLogs = false) const;
     /// The watch's problems, plus a hint on how to agree to what is missing.

@@ -562,6 +562,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     m_watch = std::move(made).value();
     if (file.nodes.size() != m_watch->watch().file().nodes.size())
         m_watch->watch().setFile(file);
+    options.agreements = &m_watch->agreements();
     m_follow = std::make_unique<GuideFollow>(m_watch->watch(), m_clock, m_terminal, std::move(options));
     connect(m_follow.get(), &GuideFollow::finished, this, &GuideCommand::endAfterAlerts);
     connect(&m_watch->watch(), &Watch::stateChanged, this, [this] {

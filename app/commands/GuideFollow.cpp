@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideFollow.h"
+#include "cluster/ExtraSettings.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/Hold.h"
@@ -33,7 +34,12 @@ bool isYes(const QString &line)
 } // namespace
 
 GuideFollow::GuideFollow(Watch &watch, Clock &clock, Terminal terminal, Options options, QObject *parent)
-    : QObject(parent), m_watch(watch), m_clock(clock), m_terminal(terminal), m_options(std::move(options))
+    : QObject(parent),
+      m_watch(watch),
+      m_clock(clock),
+      m_terminal(terminal),
+      m_options(std::move(options)),
+      m_plans(clock, m_options.agreements)
 {}
 
 GuideFollow::~GuideFollow() = default;
@@ -41,9 +47,28 @@ GuideFollow::~GuideFollow() = default;
 void GuideFollow::start()
 {
     connect(&m_watch, &Watch::stateChanged, this, &GuideFollow::look);
+    connect(&m_plans, &SharedPlans::changed, this, &GuideFollow::warnOfOthers);
+    m_plans.look(m_watch.state()->file);
+    m_awaitsRecorder = m_watch.file().extras->recorder.has_value();
+    m_plans.settle([this] {
+        m_awaitsRecorder = false;
+        warnOfOthers();
+    });
     if (m_options.readsAnswers) {
         m_input = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
         connect(m_input, &QSocketNotifier::activated, this, &GuideFollow::readInput);
+    }
+}
+
+void GuideFollow::warnOfOthers()
+{
+    if (m_awaitsRecorder || m_isFinished)
+        return;
+    const QStringList before =
+        std::exchange(m_warnings, m_plans.procedures(m_options.session.language) << m_plans.trouble());
+    for (const QString &line : std::as_const(m_warnings)) {
+        if (!line.isEmpty() && !before.contains(line))
+            complain(m_terminal.errors, line);
     }
 }
 
@@ -53,6 +78,8 @@ void GuideFollow::end(int status)
         return;
     if (m_input)
         m_input->setEnabled(false);
+    if (status != ExitUnknown && !m_plans.isAwaited())
+        return m_plans.settle([this, status] { Q_EMIT finished(status); });
     QMetaObject::invokeMethod(
         this, [this, status] { Q_EMIT finished(status); }, Qt::QueuedConnection);
 }
@@ -164,7 +191,9 @@ bool GuideFollow::awaitsMigrations()
 
 void GuideFollow::look()
 {
-    if (m_isFinished || m_watch.state()->isFirstSweep || (!m_session && (awaitsMigrations() || !begin())))
+    m_plans.look(m_watch.state()->file);
+    if (m_isFinished || m_awaitsRecorder || m_watch.state()->isFirstSweep ||
+        (!m_session && (awaitsMigrations() || !begin())))
         return;
     m_session->observe();
     follow();

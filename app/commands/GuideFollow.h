@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/sharing/SharedPlans.h"
 #include "commands/Command.h"
 #include "commands/GuidePrinter.h"
 #include "guide/rollout/RolloutSession.h"
@@ -35,6 +36,7 @@ public:
         bool readsAnswers = true; ///< from standard input; tests give them by answer()
         /// Does the person's part of a step, for the built-in cluster; empty: the person does.
         std::function<void(const ProcedurePlan &, const ProcedureStep &)> perform = {};
+        const Agreements *agreements = nullptr; ///< null: no recorder is told
     };
 
     /// The watch runs already or is started by the owner; both outlive this.
@@ -69,6 +71,7 @@ private:
     /// Whether there was something to confirm.
     bool confirmManual();
     void readInput();
+    void warnOfOthers();
     void report(const Result<void> &result);
     void fail(const QString &why);
     void end(int status);
@@ -77,6 +80,9 @@ private:
     Clock &m_clock;
     Terminal m_terminal;
     Options m_options;
+    SharedPlans m_plans;
+    QStringList m_warnings;
+    bool m_awaitsRecorder = false;
     std::unique_ptr<RolloutSession> m_session; ///< null before it has begun
     Rollout *m_rollout = nullptr;              ///< of m_session
     QSocketNotifier *m_input = nullptr;

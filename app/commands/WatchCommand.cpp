@@ -94,7 +94,7 @@ Result<void> WatchCommand::start()
         return keeping;
     if (Result<void> paging = m_wish.page ? keepPage(*m_wish.page) : Result<void>(); !paging)
         return paging;
-    m_alerts = m_engine->sendAlerts(m_terminal.errors);
+    m_alerts = m_engine->sendAlerts(m_terminal.errors, m_history.get());
     learnFromPrometheus(m_engine->watch(), m_history.get());
     connect(&m_engine->watch(), &Watch::stateChanged, this, &WatchCommand::look);
     const auto begin = [this](bool) {

@@ -77,7 +77,7 @@ QString RecorderQuestion::faultOfExit(int status, const QByteArray &output, cons
     const SshFailure failure = readSshFailure(errors);
     if (status == NotFound)
         return tr("Rollcall is not installed there.");
-    if (errors.contains("unknown option --from"))
+    if (errors.contains("unknown option --from") || errors.contains("rollcall: unknown command"))
         return tr("Its Rollcall is too old. Upgrade it, and restart its service.");
     if (failure.text.isEmpty() || output.contains(HistoryExcerpt::Start))
         return tr("The transfer was cut off, and will be tried again.");

@@ -3,6 +3,7 @@
 #include "watch/SnapshotPublisher.h"
 
 #include "guide/rollout/OngoingWork.h"
+#include "guide/rollout/SharedWork.h"
 #include "health/state/Judgement.h"
 #include "incidents/IncidentTracker.h"
 #include "watch/TimeSlice.h"
@@ -200,8 +201,9 @@ void SnapshotPublisher::readOngoingWork()
     if (m_hasOwnWork || (m_workReadAt && m_clock.now() - *m_workReadAt < interval))
         return;
     m_workReadAt = m_clock.now();
-    const QString &folder = m_options.workFolder;
-    m_work = OngoingWork::read(*m_file, folder.isEmpty() ? OngoingWork::usualFolder() : folder);
+    const QString folder = m_options.workFolder.isEmpty() ? OngoingWork::usualFolder() : m_options.workFolder;
+    m_work = OngoingWork::read(*m_file, folder);
+    OngoingWork::combine(m_work, SharedWork::told(*m_file, folder, m_clock.utc()).work);
     applyWork();
 }
 

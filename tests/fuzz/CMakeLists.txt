@@ -24,3 +24,7 @@ foreach(source ${sources})
   add_dependencies(fuzz_all fuzz_${name})
 endforeach()
 target_link_libraries(fuzz_pastedlist PRIVATE rollcall_setup)
+# This build has no room for alerts, which need the desktop's bus.
+foreach(source AlertFiles sharing/AlertSilences sharing/SharedLines)
+  target_sources(fuzz_sharing PRIVATE ${CMAKE_SOURCE_DIR}/app/alerts/${source}.cpp)
+endforeach()

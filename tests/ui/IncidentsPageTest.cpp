@@ -291,9 +291,11 @@ TEST_F(IncidentsPageTest, KeepsAMaintenanceWindow)
     QTest::keyClick(reason, Qt::Key_Return); // without a reason: nothing
     EXPECT_EQ(history->maintenance().size(), 2U);
     windows->setCurrentRow(1);
+    clock.advance(std::chrono::seconds(5));
     dialog->findChild<QPushButton *>(u"removeWindow"_s)->click();
-    ASSERT_EQ(history->maintenance().size(), 1U);
-    EXPECT_EQ(history->maintenance()[0].reason, u"new kernel"_s);
+    ASSERT_EQ(windows->count(), 1);
+    EXPECT_TRUE(windows->item(0)->text().endsWith(u"new kernel"));
+    EXPECT_EQ(history->maintenance().at(1).to, clock.utc());
     EXPECT_EQ(windows->currentRow(), 0);
 }
 

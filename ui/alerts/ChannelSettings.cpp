@@ -78,7 +78,10 @@ void ChannelSettings::refresh()
 {
     const ClusterAlerts *sender = alerts();
     const auto file = sender ? m_clusters.state(m_cluster)->file : nullptr;
-    m_hint->setText(tr("This window sends alerts for as long as it is open. Quiet hours do not apply."));
+    m_hint->setText(
+        file && file->extras->recorder
+            ? tr("While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.")
+            : tr("This window sends alerts for as long as it is open. Quiet hours do not apply."));
     m_troubles->setTextOrHide(sender ? sender->troubles().join(u'\n') : QString());
     const std::vector<AlertChannel> channels = file ? channelsOf(*file) : std::vector<AlertChannel>();
     m_add->parentWidget()->setVisible(!m_form || !channels.empty());

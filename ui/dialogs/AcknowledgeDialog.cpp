@@ -5,6 +5,7 @@
 #include "history/ClusterHistory.h"
 #include "report/IncidentWording.h"
 #include "ui/dialogs/DialogLayout.h"
+#include "ui/dialogs/RecorderWarning.h"
 #include "ui/help/Help.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/WrappedLabel.h"
@@ -66,12 +67,13 @@ AcknowledgeDialog::AcknowledgeDialog(const Theme &theme, const QString &what, co
     m_reason->setFocus();
 }
 
-AcknowledgeDialog *AcknowledgeDialog::ask(const Theme &theme, ClusterHistory &history, const Incident &incident,
-                                          QWidget *parent)
+AcknowledgeDialog *AcknowledgeDialog::ask(const Theme &theme, ClusterHistory &history, ClusterAlerts *alerts,
+                                          const Incident &incident, QWidget *parent)
 {
     auto *dialog = new AcknowledgeDialog(theme, incidentSentence(incident, words::wording()), history.utc(), parent);
     connect(dialog, &AcknowledgeDialog::acknowledged, &history,
             [&history, id = incident.id](const Acknowledgement &given) { history.acknowledge(id, given); });
+    warnOfUntoldRecorder(theme, *dialog, alerts);
     dialog->open();
     return dialog;
 }

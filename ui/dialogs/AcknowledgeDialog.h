@@ -11,6 +11,7 @@ class QLineEdit;
 
 namespace rollcall {
 
+class ClusterAlerts;
 class ClusterHistory;
 
 /// Asks for the reason and the end of an acknowledgement. The reason is required.
@@ -22,8 +23,8 @@ public:
     AcknowledgeDialog(const Theme &theme, const QString &what, const QDateTime &now, QWidget *parent = nullptr);
 
     /// Opens a dialog that acknowledges the incident, unless the history is gone by then.
-    static AcknowledgeDialog *ask(const Theme &theme, ClusterHistory &history, const Incident &incident,
-                                  QWidget *parent);
+    static AcknowledgeDialog *ask(const Theme &theme, ClusterHistory &history, ClusterAlerts *alerts,
+                                  const Incident &incident, QWidget *parent);
 
 Q_SIGNALS:
     void acknowledged(const rollcall::Acknowledgement &acknowledgement);

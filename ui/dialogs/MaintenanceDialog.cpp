@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/MaintenanceDialog.h"
 
+#include "alerts/sharing/AlertSilences.h"
+#include "guide/rollout/SharedWork.h"
+#include "history/ClusterHistory.h"
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/help/Help.h"
 #include "ui/models/IncidentsModel.h"
@@ -29,10 +32,11 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &nodes,
-                                     std::vector<MaintenanceWindow> windows, const QDateTime &now, QWidget *parent)
-    : WrappingDialog(parent), m_windows(std::move(windows)), m_now(now)
+MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &nodes, ClusterHistory &history,
+                                     QWidget *parent)
+    : WrappingDialog(parent), m_history(&history)
 {
+    const QDateTime now = history.utc();
     setObjectName(u"maintenance"_s);
     setWindowTitle(tr("Maintenance Windows"));
     offerHelp(*this, u"incidents"_s);
@@ -86,6 +90,11 @@ MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &node
     m_reason->setMaxLength(400);
     m_reason->setPlaceholderText(tr("What is being done"));
     form->addRow(tr("Rea&son:"), m_reason);
+    m_notice = new QLineEdit(this);
+    m_notice->setObjectName(u"windowNotice"_s);
+    m_notice->setMaxLength(400);
+    m_notice->setPlaceholderText(tr("Optional; shown at the top of the status page"));
+    form->addRow(tr("Notice for &users:"), m_notice);
     addDialogCard(theme, *layout, tr("Schedule maintenance"))->addLayout(form);
     m_fault = new Label(theme, Label::Role::Muted, {}, this);
     m_fault->setObjectName(u"windowFault"_s);
@@ -102,8 +111,11 @@ MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &node
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_add, &QPushButton::clicked, this, &MaintenanceDialog::add);
     connect(m_remove, &QPushButton::clicked, this, &MaintenanceDialog::remove);
+    connect(m_repeat, &QComboBox::currentIndexChanged, this, &MaintenanceDialog::check);
     connect(m_reason, &QLineEdit::textChanged, this, &MaintenanceDialog::check);
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) { m_remove->setEnabled(row >= 0); });
+    connect(&history, &ClusterHistory::maintenanceChanged, this, &MaintenanceDialog::showWindows);
+    connect(&history, &QObject::destroyed, this, &QDialog::reject);
     showWindows();
     check();
     resize(std::min(theme.unit(76), screen()->availableSize().width()), 0);
@@ -113,8 +125,11 @@ void MaintenanceDialog::showWindows()
 {
     const int row = m_list->currentRow();
     m_list->clear();
+    const QDateTime now = m_history->utc();
+    m_windows = m_history->maintenance();
+    std::erase_if(m_windows, [&now](const MaintenanceWindow &each) { return !each.next(now); });
     for (const MaintenanceWindow &window : m_windows)
-        m_list->addItem(IncidentsModel::window(window, m_now));
+        m_list->addItem(IncidentsModel::window(window, now));
     m_list->setCurrentRow(std::clamp(row, 0, std::max(0, m_list->count() - 1))); // stays -1 for an empty list
     m_remove->setEnabled(m_list->currentRow() >= 0);
     m_remove->setVisible(!m_windows.empty());
@@ -126,6 +141,8 @@ void MaintenanceDialog::check()
     QString fault;
     if (m_to->dateTime() <= m_from->dateTime())
         fault = tr("The end is before the beginning.");
+    else if (m_repeat->currentIndex() == 0 && m_to->dateTime() <= m_history->utc())
+        fault = tr("The end is in the past.");
     else if (m_reason->text().trimmed().isEmpty())
         fault = tr("Enter a reason.");
     speech::setStatus(*m_fault, fault);
@@ -142,10 +159,13 @@ void MaintenanceDialog::add()
     window.from = m_from->dateTime();
     window.to = m_to->dateTime();
     window.repeat = static_cast<MaintenanceWindow::Repeat>(m_repeat->currentIndex());
-    m_windows.push_back(std::move(window));
+    window.notice = m_notice->text().trimmed();
+    window.by = thisUser();
+    std::vector<MaintenanceWindow> all = m_history->maintenance();
+    all.push_back(std::move(window));
     m_reason->clear();
-    showWindows();
-    Q_EMIT changed(m_windows);
+    m_notice->clear();
+    m_history->setMaintenance(std::move(all));
 }
 
 void MaintenanceDialog::remove()
@@ -153,9 +173,14 @@ void MaintenanceDialog::remove()
     const int row = m_list->currentRow();
     if (row < 0 || static_cast<std::size_t>(row) >= m_windows.size())
         return;
-    m_windows.erase(m_windows.begin() + row);
-    showWindows();
-    Q_EMIT changed(m_windows);
+    const MaintenanceWindow &chosen = m_windows[std::size_t(row)];
+    std::vector<MaintenanceWindow> all = m_history->maintenance();
+    std::erase_if(all, [&chosen](const MaintenanceWindow &each) { return each.id == chosen.id; });
+    // The part that has passed stays, for the summary.
+    const QDateTime now = m_history->utc();
+    if (const MaintenanceWindow past = endedEarly(chosen, now).back(); !past.next(now))
+        all.push_back(past);
+    m_history->setMaintenance(std::move(all));
 }
 
 } // namespace rollcall

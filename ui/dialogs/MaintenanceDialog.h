@@ -5,6 +5,7 @@
 #include "incidents/Maintenance.h"
 #include "ui/dialogs/WrappingDialog.h"
 #include "ui/theme/Theme.h"
+#include <QPointer>
 
 class QComboBox;
 class QDateTimeEdit;
@@ -15,18 +16,15 @@ class QPushButton;
 
 namespace rollcall {
 
+class ClusterHistory;
+
 /// The maintenance windows of one cluster, and a form to add another.
 class MaintenanceDialog final : public WrappingDialog
 {
     Q_OBJECT
 
 public:
-    MaintenanceDialog(const Theme &theme, const QStringList &nodes, std::vector<MaintenanceWindow> windows,
-                      const QDateTime &now, QWidget *parent = nullptr);
-
-Q_SIGNALS:
-    /// Emitted with the full list after adding or removing one.
-    void changed(const std::vector<rollcall::MaintenanceWindow> &windows);
+    MaintenanceDialog(const Theme &theme, const QStringList &nodes, ClusterHistory &history, QWidget *parent = nullptr);
 
 private:
     void add();
@@ -34,8 +32,8 @@ private:
     void showWindows();
     void check();
 
-    std::vector<MaintenanceWindow> m_windows;
-    QDateTime m_now;
+    std::vector<MaintenanceWindow> m_windows; ///< as listed
+    QPointer<ClusterHistory> m_history;
     QListWidget *m_list = nullptr;
     QPushButton *m_remove = nullptr;
     QPushButton *m_add = nullptr;
@@ -44,6 +42,7 @@ private:
     QDateTimeEdit *m_from = nullptr;
     QDateTimeEdit *m_to = nullptr;
     QLineEdit *m_reason = nullptr;
+    QLineEdit *m_notice = nullptr;
     QLabel *m_fault = nullptr;
 };
 

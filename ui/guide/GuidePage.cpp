@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/GuidePage.h"
 
+#include "alerts/ClusterAlerts.h"
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
@@ -277,7 +278,11 @@ void GuidePage::refresh()
     if (!running)
         m_announced = m_rehearsed = QString();
     showControls();
-    m_notices->setNotices(running ? running->troubles() : QStringList());
+    QStringList notices = running ? running->troubles() : QStringList();
+    if (ClusterAlerts *alerts = isOver ? nullptr : m_cluster.alerts())
+        notices << alerts->plans().procedures(words::wording().language()) << alerts->plans().trouble();
+    notices.removeAll(QString());
+    m_notices->setNotices(notices);
 
     if (!isOpen) {
         setSummary(GuideMark::None, tr("No cluster is open. The guide leads through upgrades, restarts and "

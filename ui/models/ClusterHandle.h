@@ -24,6 +24,9 @@ public:
     /// Null if it is empty, or no history is kept.
     ClusterHistory *history() const { return isOpen() ? m_clusters->history(m_key) : nullptr; }
 
+    /// Null if it is empty, or has no file.
+    ClusterAlerts *alerts() const { return isOpen() ? m_clusters->alerts(m_key) : nullptr; }
+
     /// Calls `leave` whenever its cluster is closed, before the watch, history and series are destroyed. The handle
     /// must be a member of `owner`.
     void onClosed(const QObject *owner, std::function<void()> leave) const

@@ -34,6 +34,7 @@ public:
     // The same as for the live clusters.
     std::vector<ClusterKey> keys() const override { return m_live.keys(); }
     QString path(ClusterKey key) const override { return m_live.path(key); }
+    ClusterAlerts *alerts(ClusterKey key) const override { return m_live.alerts(key); }
     QStringList secretErrors(ClusterKey key) const override { return m_live.secretErrors(key); }
     ClusterHistory *history(ClusterKey key) const override { return m_live.history(key); }
     SeriesSource *series(ClusterKey key) const override { return m_live.series(key); }

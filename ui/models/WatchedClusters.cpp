@@ -4,6 +4,7 @@
 
 #include "bundle/collect/BundleSource.h"
 #include "history/prometheus/PrometheusSource.h"
+#include "ui/models/Words.h"
 #include <QCoreApplication>
 
 namespace rollcall {
@@ -46,7 +47,8 @@ void WatchedClusters::startAlerts(ClusterKey key)
     if (!m_alertMeans || entry(key).path.isEmpty())
         return;
     m_alerts[key] = std::make_unique<ClusterAlerts>(*m_alertMeans, entry(key).watch->incidents(), entry(key).path,
-                                                    entry(key).history.get());
+                                                    entry(key).history.get(), ClusterAlerts::Role::Window);
+    connect(&m_alerts[key]->plans(), &SharedPlans::changed, this, [this, key] { Q_EMIT changed(key); });
     connect(m_alerts[key].get(), &ClusterAlerts::channelsEdited, this, [this, key] {
         const Result<void> reloaded = reload(key);
         Q_UNUSED(reloaded) // the alerts report a file that cannot be read
@@ -118,7 +120,13 @@ QStringList WatchedClusters::secretErrors(ClusterKey key) const
     QStringList problems = entry(key).watch->problems();
     // Setup says what a working canary posts.
     problems.removeIf([](const QString &line) { return line.startsWith(u"canary: 1 message"); });
-    return problems + (alerts(key) ? alerts(key)->troubles() : QStringList());
+    if (ClusterAlerts *sender = alerts(key)) {
+        const SharedPlans &plans = sender->plans();
+        problems << sender->troubles() << plans.muteness() << plans.procedures(words::wording().language())
+                 << (plans.isAwaited() ? QString() : plans.trouble());
+        problems.removeAll(QString());
+    }
+    return problems;
 }
 
 std::vector<ShownAnswer> WatchedClusters::lastAnswers(ClusterKey key, TargetId target) const

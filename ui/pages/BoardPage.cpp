@@ -199,7 +199,7 @@ void BoardPage::refresh()
             say(key,
                 prefix + (state->file->extras->recorder && m_clusters.awaited(key).agreements ==
                                                                std::vector{agreementOn(*state->file->extras->recorder)}
-                              ? tr("Fetching the history from the recorder needs your consent.")
+                              ? tr("Sharing history and planned work with the recorder needs your consent.")
                               : tr("Some secrets of this cluster's file need your consent before they are sent.")),
                 tr("&Review…"));
         if (const ClusterHistory *history = m_clusters.history(key); history && !history->fetchNote().isEmpty())

@@ -13,6 +13,7 @@
 #include "report/period/PeriodReport.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/dialogs/MaintenanceDialog.h"
+#include "ui/dialogs/RecorderWarning.h"
 #include "ui/incidents/IncidentList.h"
 #include "ui/incidents/IncidentView.h"
 #include "ui/incidents/SummaryView.h"
@@ -484,13 +485,13 @@ void IncidentsPage::acknowledge()
     const IncidentsModel::Item *item = chosen();
     if (!item || !item->incident || !history())
         return;
-    connect(AcknowledgeDialog::ask(m_theme, *history(), item->incident->incident, this),
+    connect(AcknowledgeDialog::ask(m_theme, *history(), m_cluster.alerts(), item->incident->incident, this),
             &AcknowledgeDialog::acknowledged, this, [this] { Q_EMIT announced(tr("Acknowledged.")); });
 }
 
 void IncidentsPage::editMaintenance()
 {
-    const ClusterHistory *of = history();
+    ClusterHistory *of = history();
     disconnect(m_awaitingMaintenance);
     if (!of)
         return;
@@ -503,12 +504,8 @@ void IncidentsPage::editMaintenance()
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     for (const TargetStatePtr &target : state->targets)
         names.append(target->settings.name);
-    auto *dialog = new MaintenanceDialog(m_theme, names, of->maintenance(), of->utc(), this);
-    connect(dialog, &MaintenanceDialog::changed, this,
-            [cluster = m_cluster](const std::vector<MaintenanceWindow> &windows) {
-                if (ClusterHistory *now = cluster.history())
-                    now->setMaintenance(windows);
-            });
+    auto *dialog = new MaintenanceDialog(m_theme, names, *of, this);
+    warnOfUntoldRecorder(m_theme, *dialog, m_cluster.alerts());
     dialog->open();
 }
 

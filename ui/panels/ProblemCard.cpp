@@ -78,7 +78,7 @@ void ProblemCard::addButtons()
     });
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         if (const std::optional<Incident> open = incident())
-            AcknowledgeDialog::ask(m_theme, *m_cluster.history(), *open, window());
+            AcknowledgeDialog::ask(m_theme, *m_cluster.history(), m_cluster.alerts(), *open, window());
     });
     connect(m_bundle, &QPushButton::clicked, this,
             [this] { Q_EMIT wanted({.page = u"bundle"_s, .search = u"new"_s}); });

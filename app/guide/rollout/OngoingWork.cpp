@@ -3,6 +3,7 @@
 #include "guide/rollout/OngoingWork.h"
 
 #include "base/JsonReading.h"
+#include "cluster/RuleSettings.h"
 #include "health/state/PlannedWorkJson.h"
 #include "platform/NamedFile.h"
 #include "platform/SavedFile.h"
@@ -173,11 +174,12 @@ OngoingWork::~OngoingWork()
         QFile::remove(m_path);
 }
 
-Result<void> OngoingWork::update(const PlannedWork &expectations)
+Result<void> OngoingWork::update(const PlannedWork &expectations, const QJsonObject &about)
 {
     m_lasts = m_lasts && !expectations.isEmpty(); // for the old file, if this one cannot be written
     QJsonObject content = toJson(renamed(expectations, m_places));
     content.insert(u"schema"_s, Schema);
+    content.insert(u"about"_s, about);
     QStringList nodes = m_places.values(); // only they identify a cluster, because two can share a database server
     nodes.removeIf([](const QString &place) { return place.startsWith(ServerPrefix); });
     content.insert(u"nodes"_s, QJsonArray::fromStringList(nodes));
@@ -219,7 +221,7 @@ std::vector<OngoingWork::Author> OngoingWork::authors(const ClusterFile &file, c
         }
         if (isOfCluster(content, names))
             found.push_back({content.value("journal"_L1).toString(content.value("rehearsal"_L1).toString()), isRunning,
-                             renamed(plannedWorkFrom(content), names)});
+                             renamed(plannedWorkFrom(content), names), content.value("about"_L1).toObject()});
     }
     return found;
 }
@@ -228,23 +230,33 @@ PlannedWork OngoingWork::read(const ClusterFile &file, const QString &folder)
 {
     PlannedWork all;
     for (const Author &author : authors(file, folder)) {
-        const PlannedWork &told = author.work;
-        if (!author.isRunning && told.isEmpty())
-            continue;
-        // Earlier versions can run beside another procedure. Neither plans the downtime that they cause together.
-        all.isRolling = all.isRolling || told.isRolling || (!all.isEmpty() && !told.isEmpty());
-        all.works.insert(all.works.end(), told.works.begin(), told.works.end());
-        all.drains.insert(all.drains.end(), told.drains.begin(), told.drains.end());
-        all.isUpgrade = all.isUpgrade || told.isUpgrade;
-        all.isRollback = all.isRollback || told.isRollback;
-        if (told.reconfiguringUntil.isValid())
-            all.reconfiguringUntil = told.reconfiguringUntil;
-        if (all.hold.isEmpty())
-            all.hold = told.hold;
-        if (!all.upgrade)
-            all.upgrade = told.upgrade;
+        if (author.isRunning || !author.work.isEmpty())
+            combine(all, author.work);
     }
     return all;
+}
+
+void OngoingWork::combine(PlannedWork &all, const PlannedWork &told)
+{
+    // Of two procedures, neither plans the downtime that they cause together.
+    all.isRolling = all.isRolling || told.isRolling || (!all.isEmpty() && !told.isEmpty());
+    all.works.insert(all.works.end(), told.works.begin(), told.works.end());
+    all.drains.insert(all.drains.end(), told.drains.begin(), told.drains.end());
+    all.isUpgrade = all.isUpgrade || told.isUpgrade;
+    all.isRollback = all.isRollback || told.isRollback;
+    if (told.reconfiguringUntil.isValid())
+        all.reconfiguringUntil = told.reconfiguringUntil;
+    if (all.hold.isEmpty())
+        all.hold = told.hold;
+    if (!all.upgrade)
+        all.upgrade = told.upgrade;
+}
+
+bool OngoingWork::Author::isInForce(const ClusterFile &file, const QDateTime &utc) const
+{
+    const auto lasts = [&utc](const PlannedWork::Work &each) { return utc < each.until; };
+    return isRunning || std::ranges::any_of(work.works, lasts) || std::ranges::any_of(work.drains, lasts) ||
+           (work.upgrade && utc < work.upgrade->since.addMSecs(file.rules->upgradeLimit.count()));
 }
 
 } // namespace rollcall

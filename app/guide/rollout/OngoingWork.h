@@ -37,12 +37,14 @@ public:
     OngoingWork(const OngoingWork &) = delete;
     OngoingWork &operator=(const OngoingWork &) = delete;
 
-    /// Takes the place of what was told before.
-    Result<void> update(const PlannedWork &expectations);
+    /// Takes the place of what was told before. `about`: see SharedWork::procedures.
+    Result<void> update(const PlannedWork &expectations, const QJsonObject &about = {});
 
     /// What is told of this cluster, with the names that `file` gives the nodes: a node is the same
     /// where it has the same url. Reads a few small files; total, whatever is in them.
     static PlannedWork read(const ClusterFile &file, const QString &folder = usualFolder());
+
+    static void combine(PlannedWork &all, const PlannedWork &told);
 
     /// A procedure that has told of itself.
     struct Author
@@ -50,6 +52,10 @@ public:
         QString journal; ///< empty: it did not say
         bool isRunning = false;
         PlannedWork work;
+        QJsonObject about;
+
+        /// Whether it is running, or has left work that has not expired.
+        bool isInForce(const ClusterFile &file, const QDateTime &utc) const;
     };
     /// Those on this cluster, newest first.
     static std::vector<Author> authors(const ClusterFile &file, const QString &folder = usualFolder());

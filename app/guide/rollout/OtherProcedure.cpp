@@ -3,7 +3,6 @@
 #include "guide/rollout/OtherProcedure.h"
 
 #include "base/ShellQuoting.h"
-#include "cluster/RuleSettings.h"
 #include "guide/rollout/Journal.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/RolloutState.h"
@@ -16,24 +15,13 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-bool isInForce(const PlannedWork &work, const ClusterFile &file, const QDateTime &utc)
-{
-    const auto lasts = [&utc](const PlannedWork::Work &each) { return utc < each.until; };
-    return std::ranges::any_of(work.works, lasts) || std::ranges::any_of(work.drains, lasts) ||
-           (work.upgrade && utc < work.upgrade->since.addMSecs(file.rules->upgradeLimit.count()));
-}
-
-} // namespace
-
 std::optional<OtherProcedure> OtherProcedure::find(const ClusterFile &file, const QString &workFolder,
                                                    const QDateTime &utc, const QString &ownJournal)
 {
     std::optional<OtherProcedure> interrupted;
     for (const OngoingWork::Author &author : OngoingWork::authors(file, workFolder)) {
         const bool isOwn = !ownJournal.isEmpty() && QFileInfo(author.journal) == QFileInfo(ownJournal);
-        if (isOwn || (!author.isRunning && !isInForce(author.work, file, utc)))
+        if (isOwn || !author.isInForce(file, utc))
             continue;
         const Result<std::vector<QJsonObject>> entries = Journal::read(author.journal);
         const Result<RolloutState> state = entries ? rolloutFrom(entries.value()) : entries.error();

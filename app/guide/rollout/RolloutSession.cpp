@@ -138,8 +138,12 @@ void RolloutSession::publishWork()
     PlannedWork planned = m_rollout->expectations();
     const bool isChanged = planned != m_published;
     m_published = std::move(planned);
-    if (m_work && (isChanged || !m_workTrouble.isEmpty())) {
-        const Result<void> written = m_work->update(m_published);
+    const RolloutState &state = m_rollout->state();
+    const bool isNewStep = std::exchange(m_publishedStep, state.step) != state.step;
+    if (m_work && (isChanged || isNewStep || !m_workTrouble.isEmpty())) {
+        const Result<void> written = m_work->update(
+            m_published, {{u"title"_s, state.plan->title.toJson()},
+                          {u"step"_s, state.current() ? state.current()->title.toJson() : QJsonObject()}});
         m_workTrouble = written ? QString() : written.error().message;
     }
     if (isChanged)

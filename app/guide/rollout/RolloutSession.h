@@ -86,6 +86,7 @@ private:
     QString m_workTrouble;
     QString m_dumpTrouble;
     PlannedWork m_published;
+    std::optional<std::size_t> m_publishedStep;
     Options m_options;
     std::map<TargetId, TimePoint> m_probed;
 };

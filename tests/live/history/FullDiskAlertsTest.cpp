@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/AlertSurvey.h"
+#include "alerts/AlertFiles.h"
 #include "alerts/QueueFile.h"
+#include "alerts/sharing/AlertSilences.h"
 #include "support/FakeClock.h"
 #include "support/SmallDisk.h"
 
@@ -63,19 +64,19 @@ TEST(FullDisk, SilencesAreStoredOnceThereIsRoom)
 {
     SmallDisk::run([](const SmallDisk &disk) {
         const QDateTime now = test::FakeClock().utc();
-        AlertSurvey survey;
+        SilenceFile file;
         const auto stored = [&](const QJsonObject &own) {
-            survey.refreshFolder(ClusterFile(), disk.path(), own, now);
+            file.visit(disk.path(), AlertSilences::from(own), true, now);
             return readAlertFile(silencesIn(disk.path())).value();
         };
         const QJsonObject none = stored(AlertSilences().stored());
         const QJsonObject some = AlertSilences{{{u"w"_s, u"upgrade"_s, {}, now, now.addDays(1)}}}.stored();
         disk.fill();
         EXPECT_EQ(stored(some), none);
-        EXPECT_TRUE(survey.areSilencesUnsaved);
+        EXPECT_TRUE(file.isUnsaved);
         disk.makeRoom();
-        EXPECT_EQ(stored(some), some);
-        EXPECT_FALSE(survey.areSilencesUnsaved);
+        EXPECT_EQ(stored({}), some);
+        EXPECT_FALSE(file.isUnsaved);
     });
 }
 

@@ -42,7 +42,7 @@ protected:
             for (const auto &outbox : outboxes) {
                 const ClusterStatePtr state = cluster.state();
                 trackers[outbox.get()].take(*state);
-                outbox->turn(state, trackers[outbox.get()], silences, step);
+                outbox->turn(state, trackers[outbox.get()], silences, step, recorder);
                 waitForDisk();
             }
             clock.advance(1s);
@@ -81,6 +81,7 @@ protected:
     AlertSilences silences;
     std::map<const Outbox *, IncidentTracker> trackers; ///< each stands for a process
     QJsonObject step;
+    OtherSender recorder;
     std::vector<std::unique_ptr<Outbox>> outboxes;
 };
 
@@ -422,6 +423,141 @@ TEST_F(OutboxTest, WarningsCanBeLeftOut)
     cluster.breakDown(1);
     run(5s);
     EXPECT_EQ(events(), u"opened"_s);
+}
+
+/// The fixture's outbox is a window's. The recorder has its own view, incidents and folder.
+class OneSender : public OutboxTest
+{
+protected:
+    using enum OtherSender::Presence;
+
+    void runBoth(std::chrono::seconds length)
+    {
+        for (; length > 0s; --length) {
+            const ClusterStatePtr state = isBlind ? well.state() : cluster.state();
+            incidents.take(*state);
+            there.turn(state, incidents, silences, {});
+            ASSERT_TRUE(test::waitFor([this] { return !there.isWaitingForDisk(); }));
+            const QJsonValue alerts = served(0s).value(outboxes[0]->name());
+            recorder = {alerts.isArray() ? Serving : None, alerts.toArray()};
+            run(1s);
+        }
+    }
+    QJsonObject served(std::chrono::seconds age) const
+    {
+        const QFileInfo lock(folder.filePath(u"there/%1.json.lock"_s.arg(there.name())));
+        return OtherSender::servedIn(lock.path(), lock.lastModified().addSecs(age.count()));
+    }
+
+    test::ClusterFixture well{u"production"_s, 3, clock};
+    bool isBlind = false;
+    IncidentTracker incidents;
+    Outbox there{means, access, folder.filePath(u"there"_s), folder.filePath(u"there.trail"_s)};
+};
+
+TEST_F(OneSender, ALongFaultIsToldOnce)
+{
+    cluster.breakDown(1);
+    runBoth(150s);
+    restart();
+    runBoth(150s);
+    EXPECT_FALSE(outboxes[0]->owesMessages());
+    mend();
+    runBoth(60s);
+    recorder = {Lost};
+    run(60s);
+    EXPECT_EQ(events(), u"opened resolved"_s);
+}
+
+TEST_F(OneSender, TheWindowGoesOnWithTheAlertOfALostRecorder)
+{
+    cluster.breakDown(1);
+    runBoth(20s);
+    recorder = {Lost};
+    run(100s);
+    EXPECT_EQ(events(), u"opened"_s);
+    cluster.breakDown(2);
+    run(20s);
+    mend();
+    run(60s);
+    ASSERT_EQ(events(), u"opened opened resolved resolved"_s);
+    EXPECT_EQ(got.at(2)[u"problem"][u"id"], got.at(0)[u"problem"][u"id"]);
+}
+
+TEST_F(OneSender, WhatTheRecorderCannotSeeIsSent)
+{
+    isBlind = true;
+    cluster.breakDown(1);
+    runBoth(55s);
+    EXPECT_EQ(events(), QString());
+    runBoth(45s);
+    mend();
+    runBoth(60s);
+    EXPECT_EQ(events(), u"opened resolved"_s);
+}
+
+TEST_F(OneSender, AShortFaultWhileTheRecorderDiesIsSent)
+{
+    runBoth(5s);
+    cluster.breakDown(1);
+    run(8s);
+    mend();
+    recorder = {Awaited};
+    run(15s);
+    recorder = {Lost};
+    run(60s);
+    EXPECT_EQ(events(), u"opened resolved"_s);
+}
+
+TEST_F(OneSender, AHoldAndAWaitingStepAreSentAtOnce)
+{
+    isBlind = true;
+    cluster.add(Code::UpgradeHeld, {0});
+    step = QJsonObject{{u"id"_s, u"guide-1"_s}};
+    runBoth(10s);
+    EXPECT_EQ(events(), u"opened opened"_s);
+}
+
+TEST_F(OneSender, ALaptopThatGoesOfflinePagesNobody)
+{
+    runBoth(5s);
+    recorder = {Lost};
+    cluster.offline();
+    run(120s);
+    EXPECT_EQ(events(), QString());
+    recorder = {};
+    run(10s);
+    EXPECT_EQ(events(), u"opened"_s);
+}
+
+TEST_F(OneSender, ASuspendedOrRefusedRecorderServesNothing)
+{
+    runBoth(5s);
+    EXPECT_EQ(served(5s).size(), 1);
+    EXPECT_EQ(served(15s).size(), 0);
+    reply = test::FakeHttp::answer(503, "no");
+    cluster.breakDown(1);
+    runBoth(20s);
+    EXPECT_EQ(recorder.presence, None);
+    EXPECT_TRUE(outboxes[0]->owesMessages());
+}
+
+TEST(OtherSender, AnEffectStandsForItsCauseButNotForAnotherFault)
+{
+    Incident down;
+    down.targets = QStringList{u"app1"_s};
+    down.problem[u"activities"] = QJsonArray{u"post"_s};
+    const auto toldAs = [&down](const QString &severity, const QString &cause) {
+        const QJsonObject alert{{u"id"_s, u"7"_s},
+                                {u"severity"_s, severity},
+                                {u"causes"_s, QJsonArray{cause}},
+                                {u"effects"_s, QJsonArray{u"post"_s}}};
+        return OtherSender{.alerts = QJsonArray{alert}}.alertOn(down, Severity::Critical).value_or(u"untold"_s);
+    };
+    EXPECT_EQ(toldAs(u"critical"_s, down.causes()[0].kin()), u"7"_s);
+    EXPECT_EQ(toldAs(u"warning"_s, down.causes()[0].kin()), u"untold"_s);
+    EXPECT_EQ(toldAs(u"critical"_s, u"post"_s), QString());
+    EXPECT_EQ(toldAs(u"critical"_s, TargetFault{.target = u"app2"_s}.kin()), u"untold"_s);
 }
 
 } // namespace
