@@ -193,7 +193,8 @@ std::shared_ptr<HttpRequest> AlertCall::requestFor(const QJsonObject &alert) con
 void AlertCall::post(HttpClient &http, const QJsonObject &alert)
 {
     m_call = http.start(requestFor(alert), [this, &http, alert](HttpResult &&result) {
-        if (!m_access.channel.isPager() || alert["event"_L1] != "test"_L1 || result.status / 100 != 2)
+        if (!m_access.channel.isPager() || alert["event"_L1] != "test"_L1 || alert["pages"_L1].toBool() ||
+            result.status / 100 != 2)
             return take(result);
         QJsonObject closing = alert; // a test leaves no incident open
         closing.insert("event"_L1, u"resolved"_s);

@@ -6,11 +6,13 @@
 
 namespace rollcall {
 
-ChannelTest::ChannelTest(AlertMeans means, ClusterFile file, const AlertChannel &channel, AlertCall::Done done)
+ChannelTest::ChannelTest(AlertMeans means, ClusterFile file, const AlertChannel &channel, AlertCall::Done done,
+                         bool pages)
     : m_means(std::move(means)),
       m_file(std::move(file)),
       m_done(std::move(done)),
-      m_secrets(m_means, m_file, channel, [this] { send(); })
+      m_secrets(m_means, m_file, channel, [this] { send(); }),
+      m_pages(pages && channel.isPager())
 {
     QMetaObject::invokeMethod(
         this, [this] { send(); }, Qt::QueuedConnection);
@@ -25,7 +27,10 @@ void ChannelTest::send()
     if (!access)
         return done({false, access.error().message});
     m_isOnCluster = access.value().isOn(m_file);
-    m_call = std::make_unique<AlertCall>(m_means, access.value(), testAlert(m_file.name, m_means.clock.utc()), done);
+    QJsonObject alert = testAlert(m_file.name, m_means.clock.utc());
+    if (m_pages)
+        alert.insert(u"pages", true);
+    m_call = std::make_unique<AlertCall>(m_means, access.value(), alert, done);
 }
 
 } // namespace rollcall

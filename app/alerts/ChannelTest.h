@@ -10,8 +10,9 @@ namespace rollcall {
 class ChannelTest final : public QObject
 {
 public:
-    /// `done`: see AlertCall.
-    ChannelTest(AlertMeans means, ClusterFile file, const AlertChannel &channel, AlertCall::Done done);
+    /// `done`: see AlertCall. `pages`: for PagerDuty, the test is critical and stays open.
+    ChannelTest(AlertMeans means, ClusterFile file, const AlertChannel &channel, AlertCall::Done done,
+                bool pages = false);
 
     /// See ChannelAccess::isOn(). Known once it is done.
     bool isOnCluster() const { return m_isOnCluster; }
@@ -24,6 +25,7 @@ private:
     AlertCall::Done m_done;
     ChannelSecrets m_secrets;
     std::unique_ptr<AlertCall> m_call;
+    bool m_pages;
     bool m_isOnCluster = false;
 };
 

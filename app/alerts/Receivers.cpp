@@ -27,9 +27,10 @@ QJsonObject pagerEventOf(const ChannelAccess &access, const QJsonObject &alert)
     if (isLastWord(alert))
         return event;
     const AlertText text = textOfAlert(alert);
-    const QString severity = problem.isEmpty() || alert["over"_L1].toBool() ? u"info"_s
-                             : problem["severity"_L1] == "critical"_L1      ? u"critical"_s
-                                                                            : u"warning"_s;
+    const QString severity = alert["pages"_L1].toBool()                       ? u"critical"_s
+                             : problem.isEmpty() || alert["over"_L1].toBool() ? u"info"_s
+                             : problem["severity"_L1] == "critical"_L1        ? u"critical"_s
+                                                                              : u"warning"_s;
     event.insert(u"client"_s, u"Rollcall"_s);
     event.insert(u"payload"_s, QJsonObject{{u"summary"_s, text.title},
                                            {u"source"_s, alert["cluster"_L1]},

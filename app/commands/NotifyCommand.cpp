@@ -13,15 +13,16 @@ namespace rollcall {
 
 OptionRows NotifyCommand::options()
 {
-    return {{"test"_L1, {}, "send a test message through each channel"_L1}};
+    return {{"test"_L1, {}, "send a test message through each channel"_L1},
+            {"critical"_L1, {}, "for PagerDuty: make the test critical, and leave its incident open"_L1}};
 }
 
 Result<CommandMaker> NotifyCommand::readArguments(CommandArguments &arguments)
 {
     if (!arguments.takeOneFile() || !arguments.isSet(u"test"_s))
         return usageError(u"notify takes one cluster file and --test"_s);
-    return CommandMaker([](const Invocation &invocation, Terminal terminal) {
-        return std::make_unique<NotifyCommand>(invocation, terminal);
+    return CommandMaker([pages = arguments.isSet(u"critical"_s)](const Invocation &invocation, Terminal terminal) {
+        return std::make_unique<NotifyCommand>(invocation, pages, terminal);
     });
 }
 
@@ -49,8 +50,8 @@ void NotifyCommand::send()
             if (m_receipts.size() == m_channels.size())
                 print();
         };
-        m_tests.push_back(
-            std::make_unique<ChannelTest>(m_engine->alertMeans(), m_engine->watch().file(), m_channels[i], done));
+        m_tests.push_back(std::make_unique<ChannelTest>(m_engine->alertMeans(), m_engine->watch().file(), m_channels[i],
+                                                        done, m_pages));
     }
 }
 
@@ -68,6 +69,9 @@ void NotifyCommand::print()
                                 {u"answer"_s, receipt.answer}});
         if (!receipt.isAccepted || !m_invocation.isQuiet)
             text += u"%1  %2: %3\n"_s.arg(receipt.isAccepted ? u"accepted"_s : u"FAILED  "_s, name, receipt.answer);
+        if (receipt.isAccepted && m_channels[i].isPager() && !m_invocation.isQuiet)
+            text += m_pages ? u"          The incident stays open until you resolve it in PagerDuty.\n"_s
+                            : u"          This test may page nobody. To see that a phone rings, add --critical.\n"_s;
         if (m_tests[i]->isOnCluster())
             complain(m_terminal.errors, u"%1: %2"_s.arg(name, ClusterAlerts::ownClusterWarning()));
     }

@@ -19,7 +19,8 @@ public:
     static OptionRows options();
     static Result<CommandMaker> readArguments(CommandArguments &arguments);
 
-    NotifyCommand(Invocation invocation, Terminal terminal) : m_invocation(std::move(invocation)), m_terminal(terminal)
+    NotifyCommand(Invocation invocation, bool pages, Terminal terminal)
+        : m_invocation(std::move(invocation)), m_pages(pages), m_terminal(terminal)
     {}
 
     Result<void> start() override;
@@ -30,6 +31,7 @@ private:
     void print();
 
     Invocation m_invocation;
+    bool m_pages;
     Terminal m_terminal;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question;

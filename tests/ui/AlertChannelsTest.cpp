@@ -140,6 +140,23 @@ TEST_F(AlertChannelsTest, PagerDutyTakesItsKey)
     EXPECT_FALSE(ClusterFile::load(path).value().toJson().contains("hidden"));
 }
 
+TEST_F(AlertChannelsTest, APagingTestIsCriticalAndStaysOpen)
+{
+    page.findChild<QComboBox *>(u"kind"_s)->setCurrentText(u"PagerDuty"_s);
+    enter(u"0123hidden"_s);
+    click(u"add"_s);
+    ASSERT_TRUE(says(u"channelName"_s, u"PagerDuty"_s));
+    click(u"testPaging"_s);
+    ASSERT_TRUE(says(u"channelResult"_s, u"accepted"_s));
+    const auto count = [this](const char *text) {
+        return std::ranges::count_if(http.requests,
+                                     [text](const auto &request) { return request->body.contains(text); });
+    };
+    EXPECT_EQ(prompts.questions.size(), 1);
+    EXPECT_EQ(count(R"("severity":"critical")"), 1);
+    EXPECT_EQ(count(R"("resolve")"), 0);
+}
+
 TEST_F(AlertChannelsTest, AChannelFromAnotherEditorIsTakenUp)
 {
     clock.advance(std::chrono::seconds(20));

@@ -112,7 +112,14 @@ void ChannelSettings::list()
         m_secrets.push_back(
             std::make_unique<ChannelSecrets>(alerts()->means(), *m_cluster.state()->file, channel, rename));
         rename();
-        m_list->addRow(title, {button});
+        if (channel.isPager()) {
+            QPushButton *paging = newButton(tr("Test Paging…"), u"testPaging"_s);
+            connect(paging, &QPushButton::clicked, this, [this, channel] { confirmPaging(channel); });
+            m_list->addRow(title, {paging, button});
+            setTabOrder(std::exchange(previous, paging), paging);
+        } else {
+            m_list->addRow(title, {button});
+        }
         setTabOrder(std::exchange(previous, button), button);
         if (std::ranges::any_of(secretsOfChannel(channel),
                                 [this](const auto &secret) { return m_keychain.vault().isInMemory(secret.name); }))
@@ -173,18 +180,36 @@ void ChannelSettings::remove(const AlertChannel &channel)
     });
 }
 
+void ChannelSettings::send(std::size_t index, bool pages)
+{
+    const ClusterAlerts *sender = alerts();
+    if (!sender || index >= m_channels.size())
+        return;
+    Label *result = m_results[index];
+    result->setTone({});
+    result->setTextOrHide(tr("Sending…"));
+    m_tests.push_back(std::make_unique<ChannelTest>(
+        sender->means(), *m_clusters.state(m_cluster)->file, m_channels[index],
+        [result](const AlertReceipt &receipt) { ChannelForm::showReceipt(*result, receipt); }, pages));
+}
+
+void ChannelSettings::confirmPaging(const AlertChannel &channel)
+{
+    const Prompts::Confirmation question{
+        .title = tr("Send a critical test"),
+        .text = tr("This pages whoever is on call. The incident stays open until you resolve it in PagerDuty."),
+        .confirm = tr("Page Now"),
+        .typed = {}};
+    m_prompts.confirm(this, question, [this, channel] {
+        send(std::size_t(std::ranges::find(m_channels, channel) - m_channels.begin()), true);
+    });
+}
+
 void ChannelSettings::test()
 {
     m_tests.clear();
-    const ClusterAlerts *sender = alerts();
-    for (std::size_t i = 0; sender && i < m_channels.size(); ++i) {
-        Label *result = m_results[i];
-        result->setTone({});
-        result->setTextOrHide(tr("Sending…"));
-        m_tests.push_back(std::make_unique<ChannelTest>(
-            sender->means(), *m_clusters.state(m_cluster)->file, m_channels[i],
-            [result](const AlertReceipt &receipt) { ChannelForm::showReceipt(*result, receipt); }));
-    }
+    for (std::size_t i = 0; i < m_channels.size(); ++i)
+        send(i, false);
     if (m_command)
         m_command->run(m_cluster);
 }

@@ -40,6 +40,8 @@ private:
     void add();
     void remove(const AlertChannel &channel);
     void test();
+    void send(std::size_t index, bool pages);
+    void confirmPaging(const AlertChannel &channel);
     Result<void> edit(ClusterKey cluster, const std::function<void(ClusterChange &)> &apply);
 
     OpenClusters &m_clusters;
