@@ -23,68 +23,15 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using PathVisitor = std::function<void(QString &)>;
-
-void visitSecret(std::optional<SecretReference> &reference, const PathVisitor &visit)
-{
-    if (reference && reference->kind == SecretReference::Kind::File)
-        visit(reference->name);
-}
-
-void visitLogin(std::optional<Login> &login, const PathVisitor &visit)
-{
-    if (login && login->password.kind == SecretReference::Kind::File)
-        visit(login->password.name);
-}
-
-void visitTls(TlsSettings &tls, const PathVisitor &visit)
-{
-    visit(tls.caFile);
-    visit(tls.clientCertificate);
-    visitSecret(tls.clientKey, visit);
-}
-
 /// Visits every file system path in the cluster file.
-void visitPaths(ClusterFile &file, const PathVisitor &visit)
+void visitPaths(ClusterFile &file, const std::function<void(QString &)> &visit)
 {
-    visitSecret(file.token, visit);
-    visitLogin(file.login, visit);
-    visitLogin(file.proxy.login, visit);
+    const auto visitSecret = [&visit](SecretReference &secret) {
+        if (secret.kind == SecretReference::Kind::File)
+            visit(secret.name);
+    };
+    visitReferences(file, visitSecret, visit);
     visit(file.extras->accessLog.file);
-    visitLogin(file.database.login, visit);
-    if (file.database.tls)
-        visitTls(*file.database.tls, visit);
-    visitTls(file.tls, visit);
-    if (file.gossip)
-        visitSecret(file.gossip->key, visit);
-    for (AlertChannel &channel : file.extras->notify) {
-        visitSecret(channel.url, visit);
-        visitSecret(channel.key, visit);
-        visitLogin(channel.login, visit);
-        visitTls(channel.tls, visit);
-    }
-    if (file.extras->heartbeat)
-        visitSecret(file.extras->heartbeat->url, visit);
-    if (file.extras->prometheus) {
-        visitSecret(file.extras->prometheus->token, visit);
-        visitLogin(file.extras->prometheus->login, visit);
-        visitTls(file.extras->prometheus->tls, visit);
-    }
-    for (std::vector<Node> *nodes : {&file.nodes, &file.repeatedNodes}) {
-        for (Node &node : *nodes) {
-            visitSecret(node.token, visit);
-            visitSecret(node.healthToken, visit);
-            visitLogin(node.login, visit);
-            if (node.tls)
-                visitTls(*node.tls, visit);
-            if (node.gossip)
-                visitSecret(node.gossip->key, visit);
-        }
-    }
-    for (GenericProbe &probe : file.probes) {
-        for (HeaderValue &value : probe.headers)
-            visitSecret(value.secret, visit);
-    }
 }
 
 QString folderOf(const QString &path)
@@ -95,6 +42,61 @@ QString folderOf(const QString &path)
 }
 
 } // namespace
+
+void visitReferences(ClusterFile &file, const std::function<void(SecretReference &)> &onSecret,
+                     const std::function<void(QString &)> &onCertificate)
+{
+    const auto visitSecret = [&](std::optional<SecretReference> &secret) {
+        if (secret)
+            onSecret(*secret);
+    };
+    const auto visitLogin = [&](std::optional<Login> &login) {
+        if (login)
+            onSecret(login->password);
+    };
+    const auto visitTls = [&](TlsSettings &tls) {
+        onCertificate(tls.caFile);
+        onCertificate(tls.clientCertificate);
+        visitSecret(tls.clientKey);
+    };
+    visitSecret(file.token);
+    visitLogin(file.login);
+    visitLogin(file.proxy.login);
+    visitLogin(file.database.login);
+    if (file.database.tls)
+        visitTls(*file.database.tls);
+    visitTls(file.tls);
+    if (file.gossip)
+        visitSecret(file.gossip->key);
+    for (AlertChannel &channel : file.extras->notify) {
+        visitSecret(channel.url);
+        visitSecret(channel.key);
+        visitLogin(channel.login);
+        visitTls(channel.tls);
+    }
+    if (file.extras->heartbeat)
+        visitSecret(file.extras->heartbeat->url);
+    if (file.extras->prometheus) {
+        visitSecret(file.extras->prometheus->token);
+        visitLogin(file.extras->prometheus->login);
+        visitTls(file.extras->prometheus->tls);
+    }
+    for (std::vector<Node> *nodes : {&file.nodes, &file.repeatedNodes}) {
+        for (Node &node : *nodes) {
+            visitSecret(node.token);
+            visitSecret(node.healthToken);
+            visitLogin(node.login);
+            if (node.tls)
+                visitTls(*node.tls);
+            if (node.gossip)
+                visitSecret(node.gossip->key);
+        }
+    }
+    for (GenericProbe &probe : file.probes) {
+        for (HeaderValue &value : probe.headers)
+            visitSecret(value.secret);
+    }
+}
 
 void resolvePaths(ClusterFile &file, const QString &folderPath)
 {

@@ -4,7 +4,13 @@
 
 #include "cluster/ClusterFile.h"
 
+#include <functional>
+
 namespace rollcall {
+
+/// Visits every secret, and the path of every CA file and client certificate, which may be empty.
+void visitReferences(ClusterFile &file, const std::function<void(SecretReference &)> &onSecret,
+                     const std::function<void(QString &)> &onCertificate);
 
 /// Makes the file's relative paths absolute, as seen from `folder` (`~/` from the home folder), and notes their
 /// original spelling.

@@ -76,15 +76,12 @@ Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invoc
     options.retries = invocation.retries;
     options.seed = invocation.clock ? 1 : options.seed; // virtual time is meant to repeat
     options.isBuiltIn = options.isBuiltIn || invocation.isDemo;
-    engine->m_keychain = makeKeychainStore();
-    engine->m_environment = makeEnvironmentStore();
-    engine->m_files = makeFileStore();
+    engine->m_stores = std::make_unique<CommandStores>(invocation.file);
     if (!invocation.http)
         engine->m_ownHttp = HttpClient::make(engine->m_clock, file.value().targetCount());
     engine->m_http = invocation.http ? invocation.http : engine->m_ownHttp.get();
-    engine->m_watch = std::make_unique<Watch>(
-        std::move(file).value(), engine->m_clock, *engine->m_http,
-        SecretStores{engine->m_keychain.get(), engine->m_environment.get(), engine->m_files.get()}, options);
+    engine->m_watch = std::make_unique<Watch>(std::move(file).value(), engine->m_clock, *engine->m_http,
+                                              engine->m_stores->all(), options);
     return engine;
 }
 

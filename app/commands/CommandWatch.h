@@ -4,6 +4,7 @@
 
 #include "alerts/AlertMeans.h"
 #include "commands/CommandLine.h"
+#include "commands/CommandStores.h"
 #include "demo/DemoCluster.h"
 #include "platform/SystemClock.h"
 #include "trust/Agreements.h"
@@ -31,10 +32,7 @@ public:
     Clock &clock() { return m_clock; }
     Watch &watch() { return *m_watch; }
     Agreements &agreements() { return m_agreements; }
-    AlertMeans alertMeans()
-    {
-        return {m_clock, *m_http, {m_keychain.get(), m_environment.get(), m_files.get()}, m_agreements};
-    }
+    AlertMeans alertMeans() { return {m_clock, *m_http, m_stores->all(), m_agreements}; }
     /// For as long as the result lives. Troubles of the channels go to `errors`.
     std::unique_ptr<ClusterAlerts> sendAlerts(Output &errors, ClusterHistory *history = nullptr);
     /// The agreements that the file still needs.
@@ -58,9 +56,7 @@ private:
     Agreements m_agreements{Agreements::usualPath()};
     QString m_path; ///< of the cluster file; empty for the built-in cluster
     std::unique_ptr<DemoCluster> m_demo;
-    std::unique_ptr<SecretStore> m_keychain;
-    std::unique_ptr<SecretStore> m_environment;
-    std::unique_ptr<SecretStore> m_files;
+    std::unique_ptr<CommandStores> m_stores;
     std::unique_ptr<HttpClient> m_ownHttp;
     HttpClient *m_http = nullptr;
     std::unique_ptr<Watch> m_watch;

@@ -7,6 +7,7 @@
 #include "health/wording/Wording.h"
 #include "kube/Contexts.h"
 #include "trust/HostAgreement.h"
+#include "trust/SentSecrets.h"
 #include "trust/TrustPlan.h"
 
 #include <QJsonArray>
@@ -94,7 +95,7 @@ Result<void> TrustCommand::start()
         if (const Result<kube::Context> context = kube::contextNamed(pods->context); !context)
             complain(m_terminal.errors, u"nothing is agreed for the pods: "_s + context.error().message);
     }
-    m_cluster = file.value().name;
+    m_file = file.value();
     m_wanted = agreementsFor(file.value());
     const std::vector<Agreement> commands = hostAgreementsFor(file.value());
     m_wanted.insert(m_wanted.end(), commands.begin(), commands.end());
@@ -102,11 +103,14 @@ Result<void> TrustCommand::start()
         m_wanted.push_back(agreementOn(*recorder));
     std::vector<Agreement> awaited = m_wanted;
     std::erase_if(awaited, [this](const Agreement &agreement) { return m_agreements.covers(agreement); });
+    keepFormerAgreement(awaited);
     m_question = TrustQuestion::ask(awaited, m_agreements, m_invocation, m_terminal, [this](bool isAgreed) {
         if (isAgreed && !m_question->isStored())
             Q_EMIT finished(ExitUnknown);
+        else if (isAgreed)
+            checkSecrets();
         else
-            finish(isAgreed);
+            finish(false);
     });
     if (m_question)
         return {};
@@ -115,12 +119,52 @@ Result<void> TrustCommand::start()
         if (!kept)
             return kept.error();
     }
-    QTimer::singleShot(0, this, [this] { finish(true); });
+    QTimer::singleShot(0, this, &TrustCommand::checkSecrets);
     return {};
+}
+
+/// Earlier releases ran only `history` on a recorder. A script that had agreed to all must neither be asked nor fail.
+void TrustCommand::keepFormerAgreement(std::vector<Agreement> &awaited)
+{
+    const std::optional<RecorderSettings> &recorder = m_file.extras->recorder;
+    if (!recorder || awaited != std::vector{agreementOn(*recorder)})
+        return;
+    const Agreement former = agreementOn(*recorder, recorderCommand(*recorder, u"TIME"_s, u"TIME"_s));
+    if (!m_agreements.covers(former))
+        return;
+    if ((hasTerminal() && !m_invocation.isJson) || !m_agreements.agree(awaited)) {
+        m_wanted.back() = former;
+        if (!m_invocation.isQuiet)
+            complain(
+                m_terminal.errors,
+                u"the recorder is only asked for its history; to share planned work too, agree in Setup or add --json"_s);
+    }
+    awaited.clear();
+}
+
+void TrustCommand::checkSecrets()
+{
+    if (m_invocation.isQuiet)
+        return finish(true);
+    const std::map<SecretReference, QString> names = sentSecretsOf(m_file);
+    const auto warn = [this, names] {
+        if (!m_secrets->isComplete())
+            return;
+        for (const auto &[secret, name] : names) {
+            if (const std::optional<Error> error = m_secrets->error(secret))
+                complain(m_terminal.errors, u"agreed, but cannot be read here: "_s + error->message);
+        }
+        finish(true);
+    };
+    m_secrets = std::make_unique<SecretReader>(m_file, names, m_stores.all(), warn);
+    m_secrets->start();
+    warn();
 }
 
 void TrustCommand::interrupt()
 {
+    if (m_secrets) // the agreement is stored already
+        return finish(true);
     if (m_question)
         m_terminal.errors.write(u"\n"_s);
     m_question.reset();
@@ -129,13 +173,17 @@ void TrustCommand::interrupt()
 
 void TrustCommand::finish(bool isAgreed)
 {
+    if (std::exchange(m_isFinished, true))
+        return;
     const std::vector<AgreementGroup> groups = m_agreements.grouped(m_wanted);
     if (m_invocation.isJson) {
-        const QJsonObject answer{
-            {u"cluster"_s, m_cluster}, {u"agreed"_s, isAgreed}, {u"sends"_s, sends(groups)}, {u"runs"_s, runs(groups)}};
+        const QJsonObject answer{{u"cluster"_s, m_file.name},
+                                 {u"agreed"_s, isAgreed},
+                                 {u"sends"_s, sends(groups)},
+                                 {u"runs"_s, runs(groups)}};
         m_terminal.out.write(QJsonDocument(answer).toJson(QJsonDocument::Indented));
     } else if (!m_invocation.isQuiet) {
-        m_terminal.out.write(isAgreed ? agreedText(Wording::plain(m_cluster, 60), groups)
+        m_terminal.out.write(isAgreed ? agreedText(Wording::plain(m_file.name, 60), groups)
                                       : QString(u"Nothing was agreed.\n"_s));
     }
     Q_EMIT finished(isAgreed ? 0 : ExitNotAgreed);

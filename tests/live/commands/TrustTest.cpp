@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Fixture.h"
 #include "Program.h"
+#include "platform/SavedFile.h"
 #include "support/SmallDisk.h"
 
 #include <QSocketNotifier>
@@ -128,6 +129,36 @@ protected:
                     {"/api/v4/config/client", u"config-client-anonymous"_s},
                     {"/api/v4/license/client", u"license-client-anonymous"_s}}};
 };
+
+TEST_F(LiveTrust, ItWarnsOfUnreadableSecretsAndSeesTheServicesVariables)
+{
+    const QString saved = m_folder.filePath(u"rollcall/clusters"_s);
+    QDir().mkpath(saved);
+    ASSERT_TRUE(QFile::copy(write({{u"token"_s, QJsonObject{{u"env"_s, u"CHAT"_s}}}}), saved + u"/chat.json"));
+    for (const bool isSet : {false, true}) {
+        ASSERT_TRUE(savePrivateFile(
+            saved + u"/chat.env", isSet ? QByteArray("CHAT=old\r\n CHAT = \"" + Value + "\"\r\n") : "#CHAT=old\n"_ba));
+        Program trust({u"trust"_s, u"chat"_s}, environment());
+        EXPECT_EQ(trust.status(), 0);
+        EXPECT_NE(trust.errors.contains("cannot be read here: the environment variable CHAT"), isSet);
+    }
+    Program({u"check"_s, u"chat"_s}, environment()).status();
+    EXPECT_TRUE(wasSent());
+    QFile::remove(saved + u"/chat.env");
+}
+
+TEST_F(LiveTrust, AReleasedAgreementWithARecorderIsEnough)
+{
+    const QString file = write({{u"recorder"_s, QJsonObject{{u"ssh"_s, u"monitor"_s}, {u"cluster"_s, u"chat"_s}}}});
+    QDir(m_folder.path()).mkpath(u"rollcall/agreements.json.lock"_s); // so nothing more can be stored
+    ASSERT_TRUE(savePrivateFile(m_folder.filePath(u"rollcall/agreements.json"_s), R"({"schema": 1, "agreements": [{
+        "kind": "commands", "name": "rollcall history --from TIME --to TIME -- 'chat'",
+        "to": [{"scheme": "ssh", "host": "monitor", "port": 0}]}]})"));
+    EXPECT_EQ(TerminalProgram({u"trust"_s, file}, environment()).status(), 0);
+    Program script({u"trust"_s, file}, environment());
+    EXPECT_EQ(script.status(), 0);
+    EXPECT_FALSE(script.out.contains("rollcall share"));
+}
 
 TEST_F(LiveTrust, AnUnattendedCheckSendsNothingAndSaysSo)
 {
