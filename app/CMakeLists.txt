@@ -74,6 +74,7 @@ add_library(rollcall_core INTERFACE)
 target_link_libraries(rollcall_core INTERFACE rollcall_watch rollcall_guide rollcall_report)
 
 rollcall_room(setup setup DEPENDS rollcall_core)
+target_sources(rollcall_setup PRIVATE setup/recorder/recorder.qrc)
 find_library(ROLLCALL_YAML yaml-cpp REQUIRED) # the name of its CMake target differs between versions
 find_path(ROLLCALL_YAML_INCLUDE yaml-cpp/yaml.h REQUIRED)
 foreach(room bundle kube setup)

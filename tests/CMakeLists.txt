@@ -167,7 +167,7 @@ target_sources(live_setup PRIVATE live/gossip/Namespace.cpp live/gossip/SerfClus
 # What the last release stored and printed, against today's program.
 rollcall_test(live_released live/released GUI
               LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Network)
-foreach(subject gossip history commands guide bundle report released)
+foreach(subject gossip history commands guide bundle report released setup)
   if(TARGET live_${subject})
     add_dependencies(live_${subject} rollcall)
   endif()

@@ -6,6 +6,7 @@
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/dialogs/KeychainDialog.h"
+#include "ui/setup/page/MissingSecretsCard.h"
 #include "ui/shell/Shell.h"
 
 #include <QPointer>
@@ -41,7 +42,13 @@ void SecretQuestions::ask(const QString &name)
 void SecretQuestions::manage()
 {
     const MainWindow::Parts &parts = m_window.parts();
-    (new KeychainDialog(parts.theme, parts.prompts, m_secrets, m_window.currentCluster(), &m_window))->open();
+    const ClusterKey cluster = m_window.currentCluster();
+    const auto purposeOf = [&clusters = parts.clusters, cluster](const QString &entry) {
+        return clusters.contains(cluster) ? MissingSecretsCard::purposeOf(*clusters.state(cluster)->file,
+                                                                          {SecretReference::Kind::Keychain, entry})
+                                          : entry;
+    };
+    (new KeychainDialog(parts.theme, parts.prompts, m_secrets, cluster, purposeOf, &m_window))->open();
 }
 
 void SecretQuestions::removeCluster()

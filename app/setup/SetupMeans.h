@@ -20,6 +20,8 @@ struct SetupMeans
     /// Only read, to suggest jump hosts.
     QString sshConfiguration = QDir::homePath() + QStringLiteral("/.ssh/config");
     Wording::Language language = Wording().language();
+    /// What a recorder on this computer runs; empty: this program.
+    QString ownProgram = {};
 };
 
 } // namespace rollcall

@@ -10,7 +10,7 @@
 namespace rollcall {
 
 SshCall::SshCall(const QString &program, const QStringList &arguments, const QByteArray &input,
-                 std::function<void(const Answer &)> done)
+                 std::function<void(const Answer &)> done, std::chrono::seconds limit)
     : m_process(new QProcess(QCoreApplication::instance())), m_done(std::move(done))
 {
     prepareSsh(*m_process, program);
@@ -32,7 +32,8 @@ SshCall::SshCall(const QString &program, const QStringList &arguments, const QBy
                 finish("ssh cannot be started on this computer");
         },
         Qt::QueuedConnection);
-    QTimer::singleShot(std::chrono::seconds(30), this, [this] { finish("no answer within 30 s"); });
+    QTimer::singleShot(
+        limit, this, [this, limit] { finish("no answer within " + QByteArray::number(qint64(limit.count())) + " s"); });
     m_process->start();
     if (m_process->isWritable())
         m_process->write(input);

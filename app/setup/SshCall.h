@@ -18,9 +18,9 @@ public:
         QByteArray errors = {};
     };
 
-    /// `done` runs once, from the event loop, after 30 seconds at the latest. It may destroy the call.
+    /// `done` runs once, from the event loop, after `limit` at the latest. It may destroy the call.
     SshCall(const QString &program, const QStringList &arguments, const QByteArray &input,
-            std::function<void(const Answer &)> done);
+            std::function<void(const Answer &)> done, std::chrono::seconds limit = std::chrono::seconds(30));
     ~SshCall() override;
 
 private:

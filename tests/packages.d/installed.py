@@ -69,10 +69,9 @@ class Installed(unittest.TestCase):
 
     def check_service(self):
         machine = self.machine
-        self.follow('Start')
+        machine.run(f'systemctl --user start {UNIT}')
         self.assertIn('rollcall trust', self.verdict_of_service())
-        self.follow('Prepare')
-        self.follow('Restart')
+        self.follow('Set it up by hand')
         self.assertNotRegex(self.verdict_of_service(), 'rollcall trust|TOKEN')
         machine.run(f'systemctl --user kill -s KILL {UNIT}')
         machine.wait_for('^1$', f'systemctl --user show {UNIT} -P NRestarts')

@@ -25,12 +25,13 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 KeychainDialog::KeychainDialog(const Theme &theme, Prompts &prompts, ClusterSecrets &secrets, ClusterKey cluster,
-                               QWidget *parent)
+                               PurposeOf purposeOf, QWidget *parent)
     : WrappingDialog(parent),
       m_theme(theme),
       m_prompts(prompts),
       m_secrets(secrets),
       m_cluster(cluster),
+      m_purposeOf(std::move(purposeOf)),
       m_list(new QListWidget(this)),
       m_status(new QLabel(this))
 {
@@ -78,7 +79,8 @@ void KeychainDialog::load()
     m_names = m_secrets.names(m_cluster);
     m_list->clear();
     for (const QString &name : std::as_const(m_names)) {
-        const QString shown = Wording::plain(name, 120);
+        const QString purpose = m_purposeOf(name);
+        const QString shown = Wording::plain(purpose == name ? name : u"%1 · %2"_s.arg(purpose, name), 200);
         m_list->addItem(m_secrets.vault().isInMemory(name) ? tr("%1 (in memory until Rollcall quits)").arg(shown)
                                                            : shown);
     }

@@ -20,7 +20,10 @@ class KeychainDialog final : public WrappingDialog
     Q_OBJECT
 
 public:
-    KeychainDialog(const Theme &theme, Prompts &prompts, ClusterSecrets &secrets, ClusterKey cluster, QWidget *parent);
+    using PurposeOf = std::function<QString(const QString &entry)>;
+
+    KeychainDialog(const Theme &theme, Prompts &prompts, ClusterSecrets &secrets, ClusterKey cluster,
+                   PurposeOf purposeOf, QWidget *parent);
 
 private:
     void load();
@@ -35,6 +38,7 @@ private:
     Prompts &m_prompts;
     ClusterSecrets &m_secrets;
     ClusterKey m_cluster;
+    PurposeOf m_purposeOf;
     QStringList m_names;
     QListWidget *m_list;
     QLabel *m_status;

@@ -26,6 +26,7 @@ struct SetupRow
     QString found = {};         ///< a value that the nodes have told, and that one click would use
     bool awaitsConsent = false; ///< to the secrets in the file
     bool isDeclined = false;
+    bool isOutdated = false; ///< the recorder lacks a change
 
     bool operator==(const SetupRow &) const = default;
 

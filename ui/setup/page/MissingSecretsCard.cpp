@@ -36,9 +36,8 @@ MissingSecretsCard::MissingSecretsCard(const Theme &theme, ClusterSecrets &secre
     hide();
 }
 
-QString MissingSecretsCard::purposeOf(const ClusterFile &file, const QString &entry)
+QString MissingSecretsCard::purposeOf(const ClusterFile &file, const SecretReference &secret)
 {
-    const SecretReference secret{SecretReference::Kind::Keychain, entry};
     const auto isOf = [&secret](const std::optional<Login> &login) { return login && login->password == secret; };
     const auto useIn = [&](const auto &owner, const QString &product) {
         return owner.token == secret                         ? tr("The %1 token").arg(words::product(product))
@@ -61,12 +60,27 @@ QString MissingSecretsCard::purposeOf(const ClusterFile &file, const QString &en
     for (const AlertChannel &channel : channelsOf(file)) {
         if (isOf(channel.login))
             return tr("The mail server's password");
+        if (clientIdentityOf(channel.tls) == secret)
+            return tr("The key of the client certificate");
         if (channel.key == secret)
             return tr("The PagerDuty key");
         if (channel.url == secret)
             return tr("The URL for alerts: %1").arg(ChannelForm::kindTitle(channel.kind));
     }
-    return entry;
+    for (const GenericProbe &probe : file.probes) {
+        for (const auto &[header, value] : probe.headers.asKeyValueRange()) {
+            if (value.secret == secret)
+                return tr("The header %1 of the probe %2").arg(header, probe.name);
+        }
+    }
+    for (int i = 0; i < file.targetCount(); ++i) {
+        const TargetSettings target = file.settings(TargetId{i});
+        if (target.healthToken == secret)
+            return tr("The token for health checks");
+        if (clientIdentityOf(target.tls) == secret)
+            return tr("The key of the client certificate");
+    }
+    return secret.name;
 }
 
 void MissingSecretsCard::showCluster(ClusterKey cluster, const ClusterFile &file)
@@ -84,7 +98,7 @@ void MissingSecretsCard::showCluster(ClusterKey cluster, const ClusterFile &file
         auto *field = m_fields[name] = new QLineEdit;
         field->setEchoMode(QLineEdit::Password);
         field->setPlaceholderText(plainText(name)); // tells two of a kind apart
-        auto *label = new QLabel(plainText(purposeOf(file, name), 80));
+        auto *label = new QLabel(plainText(purposeOf(file, {SecretReference::Kind::Keychain, name}), 80));
         label->setTextFormat(Qt::PlainText);
         field->setAccessibleName(label->text());
         m_form->addRow(label, field);

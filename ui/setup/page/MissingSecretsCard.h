@@ -21,7 +21,7 @@ public:
 
     void showCluster(ClusterKey cluster, const ClusterFile &file);
     /// Such as `The database password`.
-    static QString purposeOf(const ClusterFile &file, const QString &entry);
+    static QString purposeOf(const ClusterFile &file, const SecretReference &secret);
 
 private:
     void store();

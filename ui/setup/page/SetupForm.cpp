@@ -27,9 +27,9 @@ SetupForm::SetupForm(const Parts &parts, const QString &action)
       m_means(parts.means),
       m_change(parts.change),
       m_body(new QVBoxLayout),
+      m_submit(newButton(action, u"submit"_s, ButtonRole::Primary)),
       m_status(new Label(m_theme)),
       m_view(new ConnectionReportView(m_theme, false)),
-      m_submit(newButton(action, u"submit"_s, ButtonRole::Primary)),
       m_anyway(newButton(tr("Save Anyway"), u"saveAnyway"_s)),
       m_inMemory(newButton(tr("Keep in &Memory"), u"keep"_s))
 {
@@ -161,7 +161,7 @@ void SetupForm::testCanary(const ClusterFile &file, TargetId node)
 void SetupForm::testNext()
 {
     if (m_targets.empty() && !m_canaryNode.isValid())
-        return save(SecretVault::Place::Keychain);
+        return passed();
     // A copy, because nothing is stored until the file is saved.
     Agreements agreed = m_means.agreements ? *m_means.agreements : Agreements();
     agreed.agreeForThisRun(agreementsOfOwnChange(agreed, &before(), m_tested));

@@ -53,6 +53,8 @@ protected:
     virtual void adapt(ConnectionReport &) const {}
     /// For remedies other than host keys. The test is repeated afterwards.
     virtual void takeRemedy(const ConnectionReport &) {}
+    /// After a test without a fault.
+    virtual void passed() { save(SecretVault::Place::Keychain); }
 
     /// One after the other, so that a wrong password counts once. Without any, it saves at once.
     void testTargets(const ClusterFile &file, std::vector<TargetId> targets);
@@ -67,12 +69,14 @@ protected:
     CodeBlock *newCode(const QString &code);
     /// Drops the running test and its outcome, which are about what was entered before.
     void forgetTest();
+    void tell(const QString &text, std::optional<Tone> tone = {});
     void keyPressEvent(QKeyEvent *event) override;
 
     const Theme &m_theme;
     const SetupMeans &m_means;
     std::shared_ptr<ClusterChange> m_change;
     QVBoxLayout *m_body;
+    QPushButton *m_submit;
 
 private:
     std::optional<ClusterFile> entered();
@@ -80,12 +84,10 @@ private:
     void take(ConnectionReport report);
     void acceptRemedy();
     void save(SecretVault::Place place);
-    void tell(const QString &text, std::optional<Tone> tone = {});
 
     QFormLayout *m_fields = nullptr;
     Label *m_status;
     ConnectionReportView *m_view;
-    QPushButton *m_submit;
     QPushButton *m_anyway;
     QPushButton *m_inMemory;
     bool m_isSaving = false;

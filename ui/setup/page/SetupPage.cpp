@@ -9,14 +9,15 @@
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/ScrollArea.h"
 #include "ui/setup/page/MissingSecretsCard.h"
+#include "ui/setup/page/RecorderForm.h"
 #include "ui/setup/page/ServerForms.h"
 #include "ui/setup/page/SetupRowView.h"
 #include "ui/setup/page/SshForms.h"
 #include "ui/widgets/Speech.h"
 
 #include <QEvent>
-#include <QFileInfo>
 #include <QPointer>
+#include <QScrollBar>
 #include <QTimer>
 
 using namespace Qt::StringLiterals;
@@ -36,6 +37,8 @@ SetupPage::SetupPage(const PageContext &context, QSettings &settings, const Setu
             tick();
     });
     connect(m_progress.get(), &SetupProgress::changed, this, &SetupPage::progressed);
+    if (secrets)
+        connect(&secrets->vault(), &SecretVault::changed, m_progress.get(), &SetupProgress::renewRecorders);
 }
 
 QString SetupPage::keywords() const
@@ -49,6 +52,9 @@ void SetupPage::build()
 {
     (new QVBoxLayout(this))->addWidget(m_area = new ScrollArea);
     layout()->setContentsMargins({});
+    // The last row can grow before there is room to scroll to it.
+    connect(m_area->verticalScrollBar(), &QScrollBar::rangeChanged, this, &SetupPage::revealOpenRow,
+            Qt::QueuedConnection);
     auto *sheet = new QWidget;
     const auto fit = [this, sheet] { sheet->setMaximumWidth(m_theme.proseWidth()); };
     connect(&m_theme, &Theme::changed, this, fit);
@@ -247,8 +253,11 @@ QWidget *SetupPage::newForm(const SetupRow &row)
         return newDatabaseForm(parts);
     case Kind::Hosts:
         return newHostsForm(parts);
-    case Kind::Recorder:
-        return newRecorderForm(parts, QFileInfo(path).completeBaseName());
+    case Kind::Recorder: {
+        auto *form = new RecorderForm(parts, path, m_progress->recorderNotePath(m_cluster));
+        connect(form, &RecorderForm::prepared, this, [this] { m_progress->renew(m_cluster, Kind::Recorder); });
+        return form;
+    }
     case Kind::Alerts: {
         auto *channels = new ChannelSettings(m_theme, m_clusters, m_prompts, *m_secrets, m_notifications);
         channels->showCluster(m_cluster);
@@ -272,14 +281,16 @@ void SetupPage::finish(const SetupRow &row)
     speech::say(*this, tr("Saved: %1").arg(row.title(*m_cluster.state()->file)));
 }
 
+void SetupPage::revealOpenRow()
+{
+    if (m_open && m_open->height() < m_area->height())
+        m_area->ensureWidgetVisible(m_open, 0, m_theme.gap());
+}
+
 bool SetupPage::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_open && event->type() == QEvent::Resize) {
-        QTimer::singleShot(0, this, [this] {
-            if (m_open && m_open->height() < m_area->height())
-                m_area->ensureWidgetVisible(m_open, 0, m_theme.gap());
-        });
-    }
+    if (watched == m_open && event->type() == QEvent::Resize)
+        QTimer::singleShot(0, this, &SetupPage::revealOpenRow);
     return false;
 }
 

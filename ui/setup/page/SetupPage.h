@@ -51,6 +51,7 @@ private:
     bool isEditable() const;
     void showSecrets();
     void focusNext();
+    void revealOpenRow();
     void open(SetupRowView &view, bool usesFound);
     QWidget *newForm(const SetupRow &row);
     void finish(const SetupRow &row);

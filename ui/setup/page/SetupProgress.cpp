@@ -60,14 +60,42 @@ SetupProgress::Entry &SetupProgress::entryOf(ClusterKey cluster)
            file->extras->recorder ? std::vector{agreementOn(*file->extras->recorder)} : std::vector<Agreement>());
     entry.hosts.isAgreed = m_clusters.awaitedForHosts(cluster).agreements.empty();
     entry.hasOwnService = hasEnabledService(m_clusters.path(cluster));
+    compareRecorder(entry, cluster);
     entry.declined = m_settings.value(settingOf(cluster)).toStringList();
     return entry;
+}
+
+QString SetupProgress::recorderNotePath(ClusterKey cluster) const
+{
+    return u"%1/recorder-%2.json"_s.arg(QFileInfo(m_settings.fileName()).path(), settingOf(cluster).section(u'-', -1));
+}
+
+void SetupProgress::compareRecorder(Entry &entry, ClusterKey cluster)
+{
+    const std::optional<RecorderNote> note = m_means ? RecorderNote::load(recorderNotePath(cluster)) : std::nullopt;
+    if (!note)
+        return;
+    // The keychain is not asked again for each new pod.
+    const QDateTime savedAt = QFileInfo(m_clusters.path(cluster)).lastModified();
+    if (std::exchange(entry.comparedFile, savedAt) == savedAt && entry.prepared)
+        return;
+    entry.prepared = std::make_unique<RecorderStanding>(*m_means, *note, m_clusters.path(cluster));
+    connect(entry.prepared.get(), &RecorderStanding::changed, this, &SetupProgress::changed, Qt::QueuedConnection);
+}
+
+void SetupProgress::renewRecorders()
+{
+    for (auto &[cluster, entry] : m_entries) {
+        if (std::exchange(entry.prepared, nullptr))
+            compareRecorder(entry, cluster);
+    }
 }
 
 void SetupProgress::renew(ClusterKey cluster, std::optional<SetupRow::Kind> saved)
 {
     Entry &entry = m_entries[cluster];
     entry.file.reset();
+    entry.prepared.reset();
     // Not at each visit: refused logins can get this computer banned.
     for (auto [kind, logins] :
          {std::pair(SetupRow::Kind::Hosts, &entry.hosts), std::pair(SetupRow::Kind::Recorder, &entry.recorder)}) {
@@ -112,6 +140,28 @@ void SetupProgress::judge(SetupRow &row, const Logins &logins) const
         row.status = Status::Done;
 }
 
+void SetupProgress::judgeRecorder(SetupRow &row, const Entry &entry) const
+{
+    using Status = SetupRow::Status;
+    const RecorderStanding *own = entry.prepared.get();
+    const bool isLocal = own && own->isLocal();
+    if (own && own->isOutdated())
+        row = {.kind = row.kind,
+               .status = Status::Trouble,
+               .text = tr("The cluster file or a secret has changed"),
+               .isOutdated = true};
+    else if (row.status != Status::Open)
+        judge(row, entry.recorder);
+    else if (isLocal && !own->survey())
+        row = {row.kind, Status::Unproven, tr("Testing…")};
+    else if (isLocal && !own->survey()->isActive)
+        row = {row.kind, Status::Trouble, tr("Its service is not running")};
+    else if (isLocal || entry.hasOwnService)
+        row = {row.kind, Status::Done, tr("Its service is enabled on this computer")};
+    if (row.status == Status::Done && own && !own->lingers())
+        row = {row.kind, Status::Trouble, tr("It stops when its user logs out")};
+}
+
 void SetupProgress::judgeAlerts(SetupRow &row, ClusterKey cluster) const
 {
     const ClusterAlerts *alerts = m_clusters.alerts(cluster);
@@ -136,10 +186,10 @@ std::vector<SetupRow> SetupProgress::rows(ClusterKey cluster)
     const Entry &entry = entryOf(cluster);
     std::vector<SetupRow> all = SetupRow::of(*m_clusters.state(cluster));
     for (SetupRow &row : all) {
-        if (row.kind == Kind::Recorder && row.status == Status::Open && entry.hasOwnService)
-            row = {row.kind, Status::Done, tr("Its service is enabled on this computer")};
-        else if (row.kind == Kind::Hosts || row.kind == Kind::Recorder)
-            judge(row, row.kind == Kind::Hosts ? entry.hosts : entry.recorder);
+        if (row.kind == Kind::Recorder)
+            judgeRecorder(row, entry);
+        else if (row.kind == Kind::Hosts)
+            judge(row, entry.hosts);
         else if (row.kind == Kind::Alerts && row.status != Status::Open)
             judgeAlerts(row, cluster);
         row.isDeclined = !row.isSettled() && entry.declined.contains(row.id());

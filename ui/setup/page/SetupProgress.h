@@ -3,6 +3,7 @@
 #pragma once
 
 #include "setup/LoginTest.h"
+#include "setup/recorder/RecorderStanding.h"
 #include "ui/models/OpenClusters.h"
 #include "ui/models/SetupRows.h"
 
@@ -28,6 +29,9 @@ public:
     void testLogins(ClusterKey cluster);
     /// Looks again at what can change without a signal. Old tests are repeated, and that of a `saved` row.
     void renew(ClusterKey cluster, std::optional<SetupRow::Kind> saved = {});
+    /// After a secret has changed.
+    void renewRecorders();
+    QString recorderNotePath(ClusterKey cluster) const;
 
 Q_SIGNALS:
     void changed();
@@ -46,6 +50,8 @@ private:
         std::shared_ptr<const ClusterFile> file;
         Logins hosts;
         Logins recorder;
+        std::unique_ptr<RecorderStanding> prepared; ///< null: this user has prepared no recorder
+        QDateTime comparedFile;                     ///< when the file was saved that `prepared` has read
         bool hasOwnService = false;
         QStringList declined;
     };
@@ -54,6 +60,8 @@ private:
     QString settingOf(ClusterKey cluster) const;
     bool isAgreed(const Logins &logins) const;
     void judge(SetupRow &row, const Logins &logins) const;
+    void judgeRecorder(SetupRow &row, const Entry &entry) const;
+    void compareRecorder(Entry &entry, ClusterKey cluster);
     void judgeAlerts(SetupRow &row, ClusterKey cluster) const;
 
     OpenClusters &m_clusters;

@@ -66,6 +66,7 @@ void SetupRowView::setRow(const SetupRow &row, const ClusterFile &file, bool isE
     m_below->setContentsMargins(indent, m_form ? m_theme.gap() : 0, 0, 0);
     m_text->setText(row.isDeclined && row.status == Status::Open ? tr("You do without it") : row.text);
     m_action->setText(m_form                          ? tr("Close")
+                      : row.isOutdated                ? tr("Update…")
                       : row.isSettled()               ? tr("Change")
                       : row.status == Status::Trouble ? tr("Review…")
                       : row.found.isEmpty()           ? tr("Set Up…")

@@ -8,10 +8,8 @@
 #include "cluster/ProductProfile.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
-#include "ui/help/Help.h"
 #include "ui/models/SetupRows.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/Fold.h"
 
@@ -313,66 +311,6 @@ private:
     QLineEdit *m_container = nullptr;
 };
 
-class RecorderForm final : public SetupForm
-{
-    Q_DECLARE_TR_FUNCTIONS(RecorderForm)
-
-public:
-    RecorderForm(const Parts &parts, const QString &name) : SetupForm(parts, tr("Agree and Test"))
-    {
-        const RecorderSettings known = before().extras->recorder.value_or(RecorderSettings{{}, asUnitName(name)});
-        addText(tr("Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in "
-                   "files, because a service cannot open a keychain. Then run this there:"));
-        m_body->addWidget(m_start = newCode({}));
-        QPushButton *help = newButton(tr("Show the Steps"), u"recorderHelp"_s, ButtonRole::Link);
-        m_body->addWidget(help, 0, Qt::AlignLeft);
-        connect(help, &QPushButton::clicked, this, [this] { showHelp(*window(), u"record-overnight"_s); });
-        m_login = addField(tr("Login"), u"login"_s, known.ssh, u"ops@monitor"_s);
-        m_name = addField(tr("Name there"), u"name"_s, known.cluster);
-        addText(tr("To fetch what this window missed, Rollcall runs one read-only command there, over ssh:"));
-        m_body->addWidget(m_fetch = newCode({}));
-        connect(m_name, &QLineEdit::textChanged, this, &RecorderForm::preview);
-        preview();
-    }
-
-private:
-    static QString asUnitName(QString name)
-    {
-        static const QRegularExpression unsafe(u"[^A-Za-z0-9_.-]+"_s);
-        return name.replace(unsafe, u"-"_s);
-    }
-
-    RecorderSettings recorder() const { return {typedValue(m_login->text()), typedValue(m_name->text())}; }
-
-    void preview()
-    {
-        m_start->setCode(u"rollcall trust ~/.config/rollcall/clusters/%1.json\nsudo loginctl enable-linger \"$USER\"\n"
-                         "systemctl --user enable --now rollcall-record@%1"_s.arg(
-                             asUnitName(recorder().cluster.section(u'/', -1).remove(u".json"_s))));
-        m_fetch->setCode(words::visible(agreementOn(recorder()).name));
-    }
-
-    QString apply() override
-    {
-        if (!isJumpHost(recorder().ssh))
-            return tr("Enter something like %1").arg(m_login->placeholderText());
-        m_change->draft().setValue(u"recorder"_s,
-                                   QJsonObject{{u"ssh"_s, recorder().ssh}, {u"cluster"_s, recorder().cluster}});
-        return {};
-    }
-
-    void test(const ClusterFile &file) override { testLogins(std::make_unique<LoginTest>(m_means, file)); }
-    std::vector<Agreement> agreements(const ClusterFile &file) const override
-    {
-        return {agreementOn(*file.extras->recorder)};
-    }
-
-    QLineEdit *m_login = nullptr;
-    QLineEdit *m_name = nullptr;
-    CodeBlock *m_start = nullptr;
-    CodeBlock *m_fetch = nullptr;
-};
-
 } // namespace
 
 SetupForm *newHostsForm(const SetupForm::Parts &parts)
@@ -383,11 +321,6 @@ SetupForm *newHostsForm(const SetupForm::Parts &parts)
 SetupForm *newAccessLogForm(const SetupForm::Parts &parts)
 {
     return new AccessLogForm(parts);
-}
-
-SetupForm *newRecorderForm(const SetupForm::Parts &parts, const QString &name)
-{
-    return new RecorderForm(parts, name);
 }
 
 } // namespace rollcall

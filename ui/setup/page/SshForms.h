@@ -10,7 +10,5 @@ namespace rollcall {
 
 SetupForm *newHostsForm(const SetupForm::Parts &parts);
 SetupForm *newAccessLogForm(const SetupForm::Parts &parts);
-/// `name`: that of the cluster file, without its ending.
-SetupForm *newRecorderForm(const SetupForm::Parts &parts, const QString &name);
 
 } // namespace rollcall
