@@ -4322,34 +4322,102 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>RecorderForm</name>
+    <name>RecorderMachine</name>
     <message>
-        <source>Agree and Test</source>
-        <translation>Zustimmen und testen</translation>
+        <source>The recorder did not answer.</source>
+        <translation>Der Rekorder hat nicht geantwortet.</translation>
     </message>
     <message>
-        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
-        <translation>Installieren Sie Rollcall auf einem Rechner, der immer läuft. Kopieren Sie die Clusterdatei dorthin und legen Sie ihre Secrets in Dateien ab, denn ein Dienst kann keinen Schlüsselbund öffnen. Führen Sie dann dort aus:</translation>
+        <source>It failed on the recorder: %1</source>
+        <translation>Auf dem Rekorder ist ein Fehler aufgetreten: %1</translation>
     </message>
     <message>
-        <source>Show the Steps</source>
-        <translation>Schritte anzeigen</translation>
+        <source>A service cannot have this name. Try “%1”.</source>
+        <translation>Ein Dienst kann nicht so heißen. Versuchen Sie „%1“.</translation>
     </message>
     <message>
-        <source>Login</source>
-        <translation>Login</translation>
+        <source>Rollcall is not installed there, or does not start.</source>
+        <translation>Rollcall ist dort nicht installiert oder startet nicht.</translation>
     </message>
     <message>
-        <source>Name there</source>
-        <translation>Name dort</translation>
+        <source>Rollcall %1 is too old for this. Upgrade it there first.</source>
+        <translation>Rollcall %1 ist dafür zu alt. Aktualisieren Sie es dort zuerst.</translation>
     </message>
     <message>
-        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
-        <translation>Um zu holen, was dieses Fenster verpasst hat, führt Rollcall dort über ssh einen nur lesenden Befehl aus:</translation>
+        <source>systemd runs no services for %1 there.</source>
+        <translation>systemd führt dort keine Dienste für %1 aus.</translation>
     </message>
     <message>
-        <source>Enter something like %1</source>
-        <translation>Geben Sie etwas ein wie %1</translation>
+        <source>That login leads to your own cluster file. Choose “Record on this computer”.</source>
+        <translation>Diese Anmeldung führt zu Ihrer eigenen Clusterdatei. Wählen Sie „Auf diesem Computer aufzeichnen“.</translation>
+    </message>
+    <message>
+        <source>The status page needs a folder that %1 may write to.</source>
+        <translation>Die Statusseite braucht einen Ordner, in den %1 schreiben darf.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied, because the files there have changed meanwhile.</source>
+        <translation>Es wurde nichts kopiert, weil sich die Dateien dort inzwischen geändert haben.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the recorder refuses this file and may need an upgrade: %1</source>
+        <translation>Es wurde nichts geändert, weil der Rekorder diese Datei ablehnt und vielleicht ein Upgrade braucht: %1</translation>
+    </message>
+    <message>
+        <source>The service is not running.</source>
+        <translation>Der Dienst läuft nicht.</translation>
+    </message>
+    <message>
+        <source>The service is running.</source>
+        <translation>Der Dienst läuft.</translation>
+    </message>
+    <message>
+        <source>It stops whenever %1 is logged out, and Rollcall may not change that. Run this there:</source>
+        <translation>Er endet, sobald %1 abgemeldet ist, und Rollcall darf das nicht ändern. Führen Sie dort aus:</translation>
+    </message>
+    <message>
+        <source>The status page is written, but %1 is closed to other users. Check that your web server can read it.</source>
+        <translation>Die Statusseite wird geschrieben, aber %1 ist für andere Benutzer gesperrt. Prüfen Sie, ob Ihr Webserver sie lesen kann.</translation>
+    </message>
+    <message>
+        <source>The status page is written to %1.</source>
+        <translation>Die Statusseite wird nach %1 geschrieben.</translation>
+    </message>
+    <message>
+        <source>The status page has not been written.</source>
+        <translation>Die Statusseite wurde nicht geschrieben.</translation>
+    </message>
+    <message>
+        <source>The cluster could not be checked from there.</source>
+        <translation>Der Cluster konnte von dort nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>Seen from there: %1</source>
+        <translation>Von dort gesehen: %1</translation>
+    </message>
+    <message>
+        <source>Not checked from there: %1</source>
+        <translation>Von dort nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>The recorder cannot log in to %1</source>
+        <translation>Der Rekorder kann sich nicht anmelden bei %1</translation>
+    </message>
+    <message>
+        <source>It alerts nobody yet. Add a channel under Alerts, then update the recorder.</source>
+        <translation>Er alarmiert noch niemanden. Fügen Sie unter „Alarme“ einen Kanal hinzu und aktualisieren Sie dann den Rekorder.</translation>
+    </message>
+    <message>
+        <source>No test alert could be sent from there.</source>
+        <translation>Von dort konnte kein Testalarm gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Its test alert was accepted (%1): %2</source>
+        <translation>Sein Testalarm wurde angenommen (%1): %2</translation>
+    </message>
+    <message>
+        <source>Its test alert failed (%1): %2</source>
+        <translation>Sein Testalarm ist fehlgeschlagen (%1): %2</translation>
     </message>
 </context>
 <context>
@@ -17995,6 +18063,22 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
         <translation>Solange der Rekorder einen Kanal erkennbar bedient, sendet dieses Fenster nur, was ihm entgeht.</translation>
     </message>
+    <message>
+        <source>Test Paging…</source>
+        <translation>Alarmierung testen…</translation>
+    </message>
+    <message>
+        <source>Send a critical test</source>
+        <translation>Kritischen Test senden</translation>
+    </message>
+    <message>
+        <source>This pages whoever is on call. The incident stays open until you resolve it in PagerDuty.</source>
+        <translation>Das alarmiert die Rufbereitschaft. Der Vorfall bleibt offen, bis Sie ihn in PagerDuty schließen.</translation>
+    </message>
+    <message>
+        <source>Page Now</source>
+        <translation>Jetzt alarmieren</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
@@ -21386,6 +21470,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Not stored: %1</source>
         <translation>Nicht gespeichert: %1</translation>
     </message>
+    <message>
+        <source>The key of the client certificate</source>
+        <translation>Der Schlüssel des Clientzertifikats</translation>
+    </message>
+    <message>
+        <source>The header %1 of the probe %2</source>
+        <translation>Der Header %1 der Prüfung %2</translation>
+    </message>
+    <message>
+        <source>The token for health checks</source>
+        <translation>Das Token für Zustandsprüfungen</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -22087,6 +22183,49 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderCopy</name>
+    <message>
+        <source>First agree to what this cluster file sends. A recorder gets only what you have agreed to.</source>
+        <translation>Stimmen Sie zuerst dem zu, was diese Clusterdatei sendet. Ein Rekorder erhält nur, was Sie erlaubt haben.</translation>
+    </message>
+    <message>
+        <source>A secret cannot be read here: %1</source>
+        <translation>Ein Secret kann hier nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>No certificate can be read from %1.</source>
+        <translation>Aus %1 kann kein Zertifikat gelesen werden.</translation>
+    </message>
+    <message>
+        <source>%1 is an ssh key, and those are never copied.</source>
+        <translation>%1 ist ein ssh-Schlüssel, und solche werden nie kopiert.</translation>
+    </message>
+    <message>
+        <source>This cluster file has no channel, so the recorder will alert nobody.</source>
+        <translation>Diese Clusterdatei hat keinen Kanal, daher wird der Rekorder niemanden alarmieren.</translation>
+    </message>
+    <message>
+        <source>The recorder will not log in to the hosts, because you have not agreed to that here.</source>
+        <translation>Der Rekorder meldet sich nicht bei den Hosts an, weil Sie dem hier nicht zugestimmt haben.</translation>
+    </message>
+    <message>
+        <source>Your ssh keys are not copied. To reach the hosts, the service needs a key without a passphrase.</source>
+        <translation>Ihre ssh-Schlüssel werden nicht kopiert. Um die Hosts zu erreichen, braucht der Dienst einen Schlüssel ohne Passphrase.</translation>
+    </message>
+    <message>
+        <source>Your login to Kubernetes is not copied. The recorder needs its own context “%1”.</source>
+        <translation>Ihre Anmeldung bei Kubernetes wird nicht kopiert. Der Rekorder braucht einen eigenen Kontext „%1“.</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
+        <translation>Bis zu seinem Upgrade liest der Rekorder kein Zugriffslog und erfährt nichts von geplanten Arbeiten.</translation>
+    </message>
+    <message>
+        <source>The recorder cannot read the access log, which is on this computer.</source>
+        <translation>Der Rekorder kann das Zugriffslog nicht lesen, weil es auf diesem Computer liegt.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecorderFetch</name>
     <message>
         <source>It did not answer in time.</source>
@@ -22111,6 +22250,173 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The history cannot be fetched from %1. %2</source>
         <translation>Der Verlauf lässt sich nicht von %1 holen. %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderForm</name>
+    <message>
+        <source>Continue</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Record on this computer</source>
+        <translation>Auf diesem Computer aufzeichnen</translation>
+    </message>
+    <message>
+        <source>Commands that this window runs there after the setup</source>
+        <translation>Befehle, die dieses Fenster danach dort ausführt</translation>
+    </message>
+    <message>
+        <source>Choose a machine that stays on and has Rollcall installed. You will see what is copied there before anything changes.</source>
+        <translation>Wählen Sie einen Rechner, der eingeschaltet bleibt und auf dem Rollcall installiert ist. Bevor sich etwas ändert, sehen Sie, was kopiert wird.</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Login</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>Name dort</translation>
+    </message>
+    <message>
+        <source>Status page</source>
+        <translation>Statusseite</translation>
+    </message>
+    <message>
+        <source>Optional: %1</source>
+        <translation>Optional: %1</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Geben Sie etwas ein wie %1</translation>
+    </message>
+    <message>
+        <source>For the status page, enter a full path that ends in .html.</source>
+        <translation>Geben Sie für die Statusseite einen vollständigen Pfad ein, der auf .html endet.</translation>
+    </message>
+    <message>
+        <source>%1 already has the cluster “%2”. Connecting to it copies nothing.</source>
+        <translation>%1 hat den Cluster „%2“ bereits. Beim Verbinden wird nichts kopiert.</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Ersetzen…</translation>
+    </message>
+    <message>
+        <source>The cluster “%1” has this name there. Choose another.</source>
+        <translation>Der Cluster „%1“ trägt dort diesen Namen. Wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Warten auf den Schlüsselbund…</translation>
+    </message>
+    <message>
+        <source>The service watches this cluster file, and shares this window&apos;s history.</source>
+        <translation>Der Dienst nutzt diese Clusterdatei und teilt den Verlauf mit diesem Fenster.</translation>
+    </message>
+    <message>
+        <source>%1 has Rollcall %2. The cluster file goes to %3.</source>
+        <translation>%1 hat Rollcall %2. Die Clusterdatei wird nach %3 kopiert.</translation>
+    </message>
+    <message>
+        <source>These go to %1, as unencrypted files that are private to %2:</source>
+        <translation>Folgendes wird nach %1 kopiert, als unverschlüsselte, private Dateien von %2:</translation>
+    </message>
+    <message>
+        <source>The certificates in %1</source>
+        <translation>Die Zertifikate in %1</translation>
+    </message>
+    <message>
+        <source>The recorder may send what you have agreed to here. Rollcall starts it, and sends a test alert through each channel.</source>
+        <translation>Der Rekorder darf senden, was Sie hier erlaubt haben. Rollcall startet ihn und sendet über jeden Kanal einen Testalarm.</translation>
+    </message>
+    <message>
+        <source>It also turns on lingering, so that the services of %1 run without a login.</source>
+        <translation>Außerdem schaltet es Lingering ein, damit die Dienste von %1 ohne Anmeldung laufen.</translation>
+    </message>
+    <message>
+        <source>The recorder may also run these read-only commands on the hosts:</source>
+        <translation>Der Rekorder darf auf den Hosts auch diese nur lesenden Befehle ausführen:</translation>
+    </message>
+    <message>
+        <source>It already records %1. To connect to that instead, enter its name above.</source>
+        <translation>Dort wird bereits %1 aufgezeichnet. Um sich damit zu verbinden, geben Sie oben den Namen ein.</translation>
+    </message>
+    <message>
+        <source>This replaces %1. Removing the recorder puts it back.</source>
+        <translation>Das ersetzt %1. Das Entfernen des Rekorders macht es rückgängig.</translation>
+    </message>
+    <message>
+        <source>This replaces the file and the secrets that were copied there before. They are not kept.</source>
+        <translation>Das ersetzt die Datei und die Secrets, die früher dorthin kopiert wurden. Sie werden nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The file was edited there. It is replaced, and a copy stays beside it.</source>
+        <translation>Die Datei wurde dort bearbeitet. Sie wird ersetzt, und eine Kopie bleibt daneben liegen.</translation>
+    </message>
+    <message>
+        <source>Your other recorder for this cluster keeps running until you remove it.</source>
+        <translation>Ihr anderer Rekorder für diesen Cluster läuft weiter, bis Sie ihn entfernen.</translation>
+    </message>
+    <message>
+        <source>Replace and Start</source>
+        <translation>Ersetzen und starten</translation>
+    </message>
+    <message>
+        <source>Copy and Start</source>
+        <translation>Kopieren und starten</translation>
+    </message>
+    <message>
+        <source>Update and Restart</source>
+        <translation>Aktualisieren und neu starten</translation>
+    </message>
+    <message>
+        <source>Copying, and starting the service…</source>
+        <translation>Dateien werden kopiert, der Dienst wird gestartet…</translation>
+    </message>
+    <message>
+        <source>The recorder was started, but not saved here: %1</source>
+        <translation>Der Rekorder wurde gestartet, aber hier nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Checking from there…</source>
+        <translation>Prüfung von dort…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Test Again</source>
+        <translation>Erneut testen</translation>
+    </message>
+    <message>
+        <source>This stops the recorder&apos;s alerts, for your colleagues too. It deletes the copied file and secrets, and puts back what they replaced. The history stays.</source>
+        <translation>Das beendet die Alarme des Rekorders, auch für Ihr Team. Die kopierte Datei und die Secrets werden gelöscht, Ersetztes wird wiederhergestellt. Der Verlauf bleibt.</translation>
+    </message>
+    <message>
+        <source>Keep It</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>Remove the Recorder</source>
+        <translation>Rekorder entfernen</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Entfernen…</translation>
+    </message>
+    <message>
+        <source>Removing…</source>
+        <translation>Wird entfernt…</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Erneut versuchen</translation>
     </message>
 </context>
 <context>
@@ -22761,6 +23067,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Its service is enabled on this computer</source>
         <translation>Sein Dienst ist auf diesem Rechner aktiviert</translation>
     </message>
+    <message>
+        <source>The cluster file or a secret has changed</source>
+        <translation>Die Clusterdatei oder ein Secret hat sich geändert</translation>
+    </message>
+    <message>
+        <source>Its service is not running</source>
+        <translation>Sein Dienst läuft nicht</translation>
+    </message>
+    <message>
+        <source>It stops when its user logs out</source>
+        <translation>Er endet, wenn sich sein Benutzer abmeldet</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupRowView</name>
@@ -22791,6 +23109,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Do Without</source>
         <translation>Verzichten</translation>
+    </message>
+    <message>
+        <source>Update…</source>
+        <translation>Aktualisieren…</translation>
     </message>
 </context>
 <context>

@@ -4322,34 +4322,102 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>RecorderForm</name>
+    <name>RecorderMachine</name>
     <message>
-        <source>Agree and Test</source>
-        <translation>Autorizar y probar</translation>
+        <source>The recorder did not answer.</source>
+        <translation>El grabador no respondió.</translation>
     </message>
     <message>
-        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
-        <translation>Instale Rollcall en una máquina siempre encendida. Copie allí el archivo del clúster, con sus secretos en archivos, porque un servicio no puede abrir un llavero. Después ejecute allí:</translation>
+        <source>It failed on the recorder: %1</source>
+        <translation>Falló en el grabador: %1</translation>
     </message>
     <message>
-        <source>Show the Steps</source>
-        <translation>Ver los pasos</translation>
+        <source>A service cannot have this name. Try “%1”.</source>
+        <translation>Un servicio no puede llamarse así. Pruebe «%1».</translation>
     </message>
     <message>
-        <source>Login</source>
-        <translation>Acceso</translation>
+        <source>Rollcall is not installed there, or does not start.</source>
+        <translation>Rollcall no está instalado allí, o no arranca.</translation>
     </message>
     <message>
-        <source>Name there</source>
-        <translation>Nombre allí</translation>
+        <source>Rollcall %1 is too old for this. Upgrade it there first.</source>
+        <translation>Rollcall %1 es demasiado antiguo. Actualícelo allí primero.</translation>
     </message>
     <message>
-        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
-        <translation>Para obtener lo que esta ventana no vio, Rollcall ejecuta allí por ssh un comando de solo lectura:</translation>
+        <source>systemd runs no services for %1 there.</source>
+        <translation>systemd no ejecuta servicios para %1 allí.</translation>
     </message>
     <message>
-        <source>Enter something like %1</source>
-        <translation>Introduzca algo como %1</translation>
+        <source>That login leads to your own cluster file. Choose “Record on this computer”.</source>
+        <translation>Ese acceso lleva a su propio archivo del clúster. Elija «Grabar en este equipo».</translation>
+    </message>
+    <message>
+        <source>The status page needs a folder that %1 may write to.</source>
+        <translation>La página de estado necesita una carpeta en la que %1 pueda escribir.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied, because the files there have changed meanwhile.</source>
+        <translation>No se copió nada, porque los archivos de allí han cambiado mientras tanto.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the recorder refuses this file and may need an upgrade: %1</source>
+        <translation>No se cambió nada, porque el grabador rechaza este archivo y quizá necesite una versión nueva: %1</translation>
+    </message>
+    <message>
+        <source>The service is not running.</source>
+        <translation>El servicio no está en marcha.</translation>
+    </message>
+    <message>
+        <source>The service is running.</source>
+        <translation>El servicio está en marcha.</translation>
+    </message>
+    <message>
+        <source>It stops whenever %1 is logged out, and Rollcall may not change that. Run this there:</source>
+        <translation>Se detiene cuando %1 cierra la sesión, y Rollcall no tiene permiso para cambiarlo. Ejecute allí:</translation>
+    </message>
+    <message>
+        <source>The status page is written, but %1 is closed to other users. Check that your web server can read it.</source>
+        <translation>La página de estado se escribe, pero otros usuarios no pueden acceder a %1. Compruebe que su servidor web puede leerla.</translation>
+    </message>
+    <message>
+        <source>The status page is written to %1.</source>
+        <translation>La página de estado se escribe en %1.</translation>
+    </message>
+    <message>
+        <source>The status page has not been written.</source>
+        <translation>La página de estado no se ha escrito.</translation>
+    </message>
+    <message>
+        <source>The cluster could not be checked from there.</source>
+        <translation>No se pudo comprobar el clúster desde allí.</translation>
+    </message>
+    <message>
+        <source>Seen from there: %1</source>
+        <translation>Visto desde allí: %1</translation>
+    </message>
+    <message>
+        <source>Not checked from there: %1</source>
+        <translation>Sin comprobar desde allí: %1</translation>
+    </message>
+    <message>
+        <source>The recorder cannot log in to %1</source>
+        <translation>El grabador no puede iniciar sesión en %1</translation>
+    </message>
+    <message>
+        <source>It alerts nobody yet. Add a channel under Alerts, then update the recorder.</source>
+        <translation>Aún no alerta a nadie. Añada un canal en Alertas y actualice el grabador.</translation>
+    </message>
+    <message>
+        <source>No test alert could be sent from there.</source>
+        <translation>No se pudo enviar una alerta de prueba desde allí.</translation>
+    </message>
+    <message>
+        <source>Its test alert was accepted (%1): %2</source>
+        <translation>Su alerta de prueba fue aceptada (%1): %2</translation>
+    </message>
+    <message>
+        <source>Its test alert failed (%1): %2</source>
+        <translation>Su alerta de prueba falló (%1): %2</translation>
     </message>
 </context>
 <context>
@@ -17995,6 +18063,22 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
         <translation>Mientras el grabador atienda un canal, esta ventana solo envía lo que él no puede ver.</translation>
     </message>
+    <message>
+        <source>Test Paging…</source>
+        <translation>Probar el aviso…</translation>
+    </message>
+    <message>
+        <source>Send a critical test</source>
+        <translation>Enviar una prueba crítica</translation>
+    </message>
+    <message>
+        <source>This pages whoever is on call. The incident stays open until you resolve it in PagerDuty.</source>
+        <translation>Esto avisa a quien esté de guardia. El incidente sigue abierto hasta que lo resuelva en PagerDuty.</translation>
+    </message>
+    <message>
+        <source>Page Now</source>
+        <translation>Avisar ahora</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
@@ -21386,6 +21470,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Not stored: %1</source>
         <translation>No se guardó: %1</translation>
     </message>
+    <message>
+        <source>The key of the client certificate</source>
+        <translation>La clave del certificado de cliente</translation>
+    </message>
+    <message>
+        <source>The header %1 of the probe %2</source>
+        <translation>La cabecera %1 de la sonda %2</translation>
+    </message>
+    <message>
+        <source>The token for health checks</source>
+        <translation>El token de las comprobaciones de estado</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -22087,6 +22183,49 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderCopy</name>
+    <message>
+        <source>First agree to what this cluster file sends. A recorder gets only what you have agreed to.</source>
+        <translation>Autorice primero lo que envía este archivo del clúster. Un grabador solo recibe lo autorizado.</translation>
+    </message>
+    <message>
+        <source>A secret cannot be read here: %1</source>
+        <translation>No se puede leer un secreto aquí: %1</translation>
+    </message>
+    <message>
+        <source>No certificate can be read from %1.</source>
+        <translation>No se puede leer ningún certificado de %1.</translation>
+    </message>
+    <message>
+        <source>%1 is an ssh key, and those are never copied.</source>
+        <translation>%1 es una clave ssh, y esas nunca se copian.</translation>
+    </message>
+    <message>
+        <source>This cluster file has no channel, so the recorder will alert nobody.</source>
+        <translation>Este archivo del clúster no tiene canales, así que el grabador no alertará a nadie.</translation>
+    </message>
+    <message>
+        <source>The recorder will not log in to the hosts, because you have not agreed to that here.</source>
+        <translation>El grabador no iniciará sesión en los hosts, porque no lo ha autorizado aquí.</translation>
+    </message>
+    <message>
+        <source>Your ssh keys are not copied. To reach the hosts, the service needs a key without a passphrase.</source>
+        <translation>Sus claves ssh no se copian. Para acceder a los hosts, el servicio necesita una clave sin frase de contraseña.</translation>
+    </message>
+    <message>
+        <source>Your login to Kubernetes is not copied. The recorder needs its own context “%1”.</source>
+        <translation>Su acceso a Kubernetes no se copia. El grabador necesita su propio contexto «%1».</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
+        <translation>Hasta que actualice su versión, el grabador no lee el registro de acceso ni conoce los trabajos planificados.</translation>
+    </message>
+    <message>
+        <source>The recorder cannot read the access log, which is on this computer.</source>
+        <translation>El grabador no puede leer el registro de acceso, que está en este equipo.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecorderFetch</name>
     <message>
         <source>It did not answer in time.</source>
@@ -22111,6 +22250,173 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The history cannot be fetched from %1. %2</source>
         <translation>No se puede obtener el historial de %1. %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderForm</name>
+    <message>
+        <source>Continue</source>
+        <translation>Continuar</translation>
+    </message>
+    <message>
+        <source>Record on this computer</source>
+        <translation>Grabar en este equipo</translation>
+    </message>
+    <message>
+        <source>Commands that this window runs there after the setup</source>
+        <translation>Comandos que esta ventana ejecuta allí después</translation>
+    </message>
+    <message>
+        <source>Choose a machine that stays on and has Rollcall installed. You will see what is copied there before anything changes.</source>
+        <translation>Elija una máquina siempre encendida y con Rollcall instalado. Verá qué se copia antes de que cambie nada.</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>Nombre allí</translation>
+    </message>
+    <message>
+        <source>Status page</source>
+        <translation>Página de estado</translation>
+    </message>
+    <message>
+        <source>Optional: %1</source>
+        <translation>Opcional: %1</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Introduzca algo como %1</translation>
+    </message>
+    <message>
+        <source>For the status page, enter a full path that ends in .html.</source>
+        <translation>Para la página de estado, escriba una ruta completa que termine en .html.</translation>
+    </message>
+    <message>
+        <source>%1 already has the cluster “%2”. Connecting to it copies nothing.</source>
+        <translation>%1 ya tiene el clúster «%2». Al conectar no se copia nada.</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Conectar</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Reemplazar…</translation>
+    </message>
+    <message>
+        <source>The cluster “%1” has this name there. Choose another.</source>
+        <translation>El clúster «%1» usa este nombre allí. Elija otro.</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Esperando al llavero…</translation>
+    </message>
+    <message>
+        <source>The service watches this cluster file, and shares this window&apos;s history.</source>
+        <translation>El servicio usa este archivo del clúster y comparte el historial de esta ventana.</translation>
+    </message>
+    <message>
+        <source>%1 has Rollcall %2. The cluster file goes to %3.</source>
+        <translation>%1 tiene Rollcall %2. El archivo del clúster se copia a %3.</translation>
+    </message>
+    <message>
+        <source>These go to %1, as unencrypted files that are private to %2:</source>
+        <translation>Esto se copia a %1, como archivos sin cifrar y privados de %2:</translation>
+    </message>
+    <message>
+        <source>The certificates in %1</source>
+        <translation>Los certificados de %1</translation>
+    </message>
+    <message>
+        <source>The recorder may send what you have agreed to here. Rollcall starts it, and sends a test alert through each channel.</source>
+        <translation>El grabador podrá enviar lo que ha autorizado aquí. Rollcall lo inicia y envía una alerta de prueba por cada canal.</translation>
+    </message>
+    <message>
+        <source>It also turns on lingering, so that the services of %1 run without a login.</source>
+        <translation>También activa linger, para que los servicios de %1 funcionen sin sesión abierta.</translation>
+    </message>
+    <message>
+        <source>The recorder may also run these read-only commands on the hosts:</source>
+        <translation>El grabador también podrá ejecutar estos comandos de solo lectura en los hosts:</translation>
+    </message>
+    <message>
+        <source>It already records %1. To connect to that instead, enter its name above.</source>
+        <translation>Ya graba %1. Para conectarse a él, escriba su nombre arriba.</translation>
+    </message>
+    <message>
+        <source>This replaces %1. Removing the recorder puts it back.</source>
+        <translation>Esto reemplaza %1. Al quitar el grabador se restaura.</translation>
+    </message>
+    <message>
+        <source>This replaces the file and the secrets that were copied there before. They are not kept.</source>
+        <translation>Esto reemplaza el archivo y los secretos copiados antes. No se conservan.</translation>
+    </message>
+    <message>
+        <source>The file was edited there. It is replaced, and a copy stays beside it.</source>
+        <translation>El archivo se editó allí. Se reemplaza, y queda una copia a su lado.</translation>
+    </message>
+    <message>
+        <source>Your other recorder for this cluster keeps running until you remove it.</source>
+        <translation>Su otro grabador de este clúster sigue en marcha hasta que lo quite.</translation>
+    </message>
+    <message>
+        <source>Replace and Start</source>
+        <translation>Reemplazar e iniciar</translation>
+    </message>
+    <message>
+        <source>Copy and Start</source>
+        <translation>Copiar e iniciar</translation>
+    </message>
+    <message>
+        <source>Update and Restart</source>
+        <translation>Actualizar y reiniciar</translation>
+    </message>
+    <message>
+        <source>Copying, and starting the service…</source>
+        <translation>Copiando e iniciando el servicio…</translation>
+    </message>
+    <message>
+        <source>The recorder was started, but not saved here: %1</source>
+        <translation>El grabador se inició, pero no se guardó aquí: %1</translation>
+    </message>
+    <message>
+        <source>Checking from there…</source>
+        <translation>Comprobando desde allí…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Listo</translation>
+    </message>
+    <message>
+        <source>Test Again</source>
+        <translation>Probar de nuevo</translation>
+    </message>
+    <message>
+        <source>This stops the recorder&apos;s alerts, for your colleagues too. It deletes the copied file and secrets, and puts back what they replaced. The history stays.</source>
+        <translation>Esto detiene las alertas del grabador, también para sus colegas. Borra el archivo y los secretos copiados, y restaura lo que reemplazaron. El historial se conserva.</translation>
+    </message>
+    <message>
+        <source>Keep It</source>
+        <translation>Conservarlo</translation>
+    </message>
+    <message>
+        <source>Remove the Recorder</source>
+        <translation>Quitar el grabador</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Quitar…</translation>
+    </message>
+    <message>
+        <source>Removing…</source>
+        <translation>Quitando…</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Reintentar</translation>
     </message>
 </context>
 <context>
@@ -22761,6 +23067,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Its service is enabled on this computer</source>
         <translation>Su servicio está habilitado en este equipo</translation>
     </message>
+    <message>
+        <source>The cluster file or a secret has changed</source>
+        <translation>El archivo del clúster o un secreto ha cambiado</translation>
+    </message>
+    <message>
+        <source>Its service is not running</source>
+        <translation>Su servicio no está en marcha</translation>
+    </message>
+    <message>
+        <source>It stops when its user logs out</source>
+        <translation>Se detiene cuando su usuario cierra la sesión</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupRowView</name>
@@ -22791,6 +23109,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Do Without</source>
         <translation>Omitir</translation>
+    </message>
+    <message>
+        <source>Update…</source>
+        <translation>Actualizar…</translation>
     </message>
 </context>
 <context>

@@ -4322,34 +4322,102 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
-    <name>RecorderForm</name>
+    <name>RecorderMachine</name>
     <message>
-        <source>Agree and Test</source>
-        <translation>Accepter et tester</translation>
+        <source>The recorder did not answer.</source>
+        <translation>L’enregistreur n’a pas répondu.</translation>
     </message>
     <message>
-        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
-        <translation>Installez Rollcall sur une machine qui reste allumée. Copiez-y le fichier de cluster, avec ses secrets dans des fichiers, car un service ne peut pas ouvrir de trousseau. Exécutez-y ensuite&#xa0;:</translation>
+        <source>It failed on the recorder: %1</source>
+        <translation>Échec sur l’enregistreur&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Show the Steps</source>
-        <translation>Voir les étapes</translation>
+        <source>A service cannot have this name. Try “%1”.</source>
+        <translation>Un service ne peut pas porter ce nom. Essayez «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
-        <source>Login</source>
-        <translation>Compte</translation>
+        <source>Rollcall is not installed there, or does not start.</source>
+        <translation>Rollcall n’y est pas installé, ou ne démarre pas.</translation>
     </message>
     <message>
-        <source>Name there</source>
-        <translation>Nom sur cette machine</translation>
+        <source>Rollcall %1 is too old for this. Upgrade it there first.</source>
+        <translation>Rollcall %1 est trop ancien. Mettez-le d’abord à niveau.</translation>
     </message>
     <message>
-        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
-        <translation>Pour récupérer ce que cette fenêtre a manqué, Rollcall y exécute par ssh une commande en lecture seule&#xa0;:</translation>
+        <source>systemd runs no services for %1 there.</source>
+        <translation>systemd n’y exécute aucun service pour %1.</translation>
     </message>
     <message>
-        <source>Enter something like %1</source>
-        <translation>Saisissez par exemple %1</translation>
+        <source>That login leads to your own cluster file. Choose “Record on this computer”.</source>
+        <translation>Cet identifiant mène à votre propre fichier de cluster. Choisissez «&#xa0;Enregistrer sur cet ordinateur&#xa0;».</translation>
+    </message>
+    <message>
+        <source>The status page needs a folder that %1 may write to.</source>
+        <translation>La page d’état nécessite un dossier où %1 peut écrire.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied, because the files there have changed meanwhile.</source>
+        <translation>Rien n’a été copié, car les fichiers y ont changé entre-temps.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the recorder refuses this file and may need an upgrade: %1</source>
+        <translation>Rien n’a été modifié, car l’enregistreur refuse ce fichier et doit peut-être être mis à niveau&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The service is not running.</source>
+        <translation>Le service ne tourne pas.</translation>
+    </message>
+    <message>
+        <source>The service is running.</source>
+        <translation>Le service tourne.</translation>
+    </message>
+    <message>
+        <source>It stops whenever %1 is logged out, and Rollcall may not change that. Run this there:</source>
+        <translation>Il s’arrête dès que %1 se déconnecte, et Rollcall n’a pas le droit d’y remédier. Exécutez-y ceci&#xa0;:</translation>
+    </message>
+    <message>
+        <source>The status page is written, but %1 is closed to other users. Check that your web server can read it.</source>
+        <translation>La page d’état est écrite, mais %1 est fermé aux autres utilisateurs. Vérifiez que votre serveur web peut la lire.</translation>
+    </message>
+    <message>
+        <source>The status page is written to %1.</source>
+        <translation>La page d’état est écrite dans %1.</translation>
+    </message>
+    <message>
+        <source>The status page has not been written.</source>
+        <translation>La page d’état n’a pas été écrite.</translation>
+    </message>
+    <message>
+        <source>The cluster could not be checked from there.</source>
+        <translation>L’enregistreur n’a pas pu vérifier le cluster.</translation>
+    </message>
+    <message>
+        <source>Seen from there: %1</source>
+        <translation>Vu de l’enregistreur&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not checked from there: %1</source>
+        <translation>Non vérifié par l’enregistreur&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The recorder cannot log in to %1</source>
+        <translation>L’enregistreur ne peut pas se connecter à %1</translation>
+    </message>
+    <message>
+        <source>It alerts nobody yet. Add a channel under Alerts, then update the recorder.</source>
+        <translation>Il n’alerte encore personne. Ajoutez un canal sous Alertes, puis mettez l’enregistreur à jour.</translation>
+    </message>
+    <message>
+        <source>No test alert could be sent from there.</source>
+        <translation>L’enregistreur n’a pu envoyer aucune alerte de test.</translation>
+    </message>
+    <message>
+        <source>Its test alert was accepted (%1): %2</source>
+        <translation>Son alerte de test a été acceptée (%1)&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Its test alert failed (%1): %2</source>
+        <translation>Son alerte de test a échoué (%1)&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -17995,6 +18063,22 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
         <translation>Tant que l’enregistreur dessert un canal, cette fenêtre n’envoie que ce qui lui échappe.</translation>
     </message>
+    <message>
+        <source>Test Paging…</source>
+        <translation>Tester l’appel…</translation>
+    </message>
+    <message>
+        <source>Send a critical test</source>
+        <translation>Envoyer un test critique</translation>
+    </message>
+    <message>
+        <source>This pages whoever is on call. The incident stays open until you resolve it in PagerDuty.</source>
+        <translation>La personne d’astreinte sera appelée. L’incident reste ouvert jusqu’à sa résolution dans PagerDuty.</translation>
+    </message>
+    <message>
+        <source>Page Now</source>
+        <translation>Appeler maintenant</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
@@ -21386,6 +21470,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Not stored: %1</source>
         <translation>Non enregistré&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>The key of the client certificate</source>
+        <translation>La clé du certificat client</translation>
+    </message>
+    <message>
+        <source>The header %1 of the probe %2</source>
+        <translation>L’en-tête %1 de la sonde %2</translation>
+    </message>
+    <message>
+        <source>The token for health checks</source>
+        <translation>Le jeton des contrôles de santé</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -22087,6 +22183,49 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderCopy</name>
+    <message>
+        <source>First agree to what this cluster file sends. A recorder gets only what you have agreed to.</source>
+        <translation>Acceptez d’abord ce qu’envoie ce fichier de cluster. Un enregistreur ne reçoit que ce que vous avez accepté.</translation>
+    </message>
+    <message>
+        <source>A secret cannot be read here: %1</source>
+        <translation>Un secret est illisible ici&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>No certificate can be read from %1.</source>
+        <translation>Aucun certificat n’est lisible dans %1.</translation>
+    </message>
+    <message>
+        <source>%1 is an ssh key, and those are never copied.</source>
+        <translation>%1 est une clé ssh, et celles-ci ne sont jamais copiées.</translation>
+    </message>
+    <message>
+        <source>This cluster file has no channel, so the recorder will alert nobody.</source>
+        <translation>Ce fichier de cluster n’a aucun canal, donc l’enregistreur n’alertera personne.</translation>
+    </message>
+    <message>
+        <source>The recorder will not log in to the hosts, because you have not agreed to that here.</source>
+        <translation>L’enregistreur ne se connectera pas aux hôtes, car vous ne l’avez pas accepté ici.</translation>
+    </message>
+    <message>
+        <source>Your ssh keys are not copied. To reach the hosts, the service needs a key without a passphrase.</source>
+        <translation>Vos clés ssh ne sont pas copiées. Pour joindre les hôtes, le service a besoin d’une clé sans phrase secrète.</translation>
+    </message>
+    <message>
+        <source>Your login to Kubernetes is not copied. The recorder needs its own context “%1”.</source>
+        <translation>Votre accès à Kubernetes n’est pas copié. L’enregistreur a besoin de son propre contexte «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
+        <translation>Jusqu’à sa mise à niveau, l’enregistreur ne lit aucun journal d’accès et ignore les travaux planifiés.</translation>
+    </message>
+    <message>
+        <source>The recorder cannot read the access log, which is on this computer.</source>
+        <translation>L’enregistreur ne peut pas lire le journal d’accès, qui est sur cet ordinateur.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecorderFetch</name>
     <message>
         <source>It did not answer in time.</source>
@@ -22111,6 +22250,173 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The history cannot be fetched from %1. %2</source>
         <translation>Impossible de récupérer l’historique depuis %1. %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderForm</name>
+    <message>
+        <source>Continue</source>
+        <translation>Continuer</translation>
+    </message>
+    <message>
+        <source>Record on this computer</source>
+        <translation>Enregistrer sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Commands that this window runs there after the setup</source>
+        <translation>Commandes que cette fenêtre y exécute ensuite</translation>
+    </message>
+    <message>
+        <source>Choose a machine that stays on and has Rollcall installed. You will see what is copied there before anything changes.</source>
+        <translation>Choisissez une machine toujours allumée où Rollcall est installé. Vous verrez ce qui y est copié avant toute modification.</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Compte</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>Nom sur cette machine</translation>
+    </message>
+    <message>
+        <source>Status page</source>
+        <translation>Page d’état</translation>
+    </message>
+    <message>
+        <source>Optional: %1</source>
+        <translation>Facultatif&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Saisissez par exemple %1</translation>
+    </message>
+    <message>
+        <source>For the status page, enter a full path that ends in .html.</source>
+        <translation>Pour la page d’état, saisissez un chemin complet se terminant par .html.</translation>
+    </message>
+    <message>
+        <source>%1 already has the cluster “%2”. Connecting to it copies nothing.</source>
+        <translation>%1 a déjà le cluster «&#xa0;%2&#xa0;». S’y connecter ne copie rien.</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Se connecter</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Remplacer…</translation>
+    </message>
+    <message>
+        <source>The cluster “%1” has this name there. Choose another.</source>
+        <translation>Le cluster «&#xa0;%1&#xa0;» y porte ce nom. Choisissez-en un autre.</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>En attente du trousseau…</translation>
+    </message>
+    <message>
+        <source>The service watches this cluster file, and shares this window&apos;s history.</source>
+        <translation>Le service utilise ce fichier de cluster et partage l’historique de cette fenêtre.</translation>
+    </message>
+    <message>
+        <source>%1 has Rollcall %2. The cluster file goes to %3.</source>
+        <translation>%1 a Rollcall %2. Le fichier de cluster est copié vers %3.</translation>
+    </message>
+    <message>
+        <source>These go to %1, as unencrypted files that are private to %2:</source>
+        <translation>Ceci est copié vers %1, en fichiers non chiffrés réservés à %2&#xa0;:</translation>
+    </message>
+    <message>
+        <source>The certificates in %1</source>
+        <translation>Les certificats de %1</translation>
+    </message>
+    <message>
+        <source>The recorder may send what you have agreed to here. Rollcall starts it, and sends a test alert through each channel.</source>
+        <translation>L’enregistreur pourra envoyer ce que vous avez accepté ici. Rollcall le démarre et envoie une alerte de test par chaque canal.</translation>
+    </message>
+    <message>
+        <source>It also turns on lingering, so that the services of %1 run without a login.</source>
+        <translation>Il active aussi linger, pour que les services de %1 tournent sans session ouverte.</translation>
+    </message>
+    <message>
+        <source>The recorder may also run these read-only commands on the hosts:</source>
+        <translation>L’enregistreur pourra aussi exécuter ces commandes en lecture seule sur les hôtes&#xa0;:</translation>
+    </message>
+    <message>
+        <source>It already records %1. To connect to that instead, enter its name above.</source>
+        <translation>Il enregistre déjà %1. Pour vous y connecter, saisissez son nom ci-dessus.</translation>
+    </message>
+    <message>
+        <source>This replaces %1. Removing the recorder puts it back.</source>
+        <translation>Ceci remplace %1. Supprimer l’enregistreur le rétablit.</translation>
+    </message>
+    <message>
+        <source>This replaces the file and the secrets that were copied there before. They are not kept.</source>
+        <translation>Ceci remplace le fichier et les secrets copiés auparavant. Ils ne sont pas conservés.</translation>
+    </message>
+    <message>
+        <source>The file was edited there. It is replaced, and a copy stays beside it.</source>
+        <translation>Le fichier y a été modifié. Il est remplacé, et une copie reste à côté.</translation>
+    </message>
+    <message>
+        <source>Your other recorder for this cluster keeps running until you remove it.</source>
+        <translation>Votre autre enregistreur pour ce cluster tourne jusqu’à sa suppression.</translation>
+    </message>
+    <message>
+        <source>Replace and Start</source>
+        <translation>Remplacer et démarrer</translation>
+    </message>
+    <message>
+        <source>Copy and Start</source>
+        <translation>Copier et démarrer</translation>
+    </message>
+    <message>
+        <source>Update and Restart</source>
+        <translation>Mettre à jour et redémarrer</translation>
+    </message>
+    <message>
+        <source>Copying, and starting the service…</source>
+        <translation>Copie et démarrage du service…</translation>
+    </message>
+    <message>
+        <source>The recorder was started, but not saved here: %1</source>
+        <translation>L’enregistreur a démarré, mais n’a pas été mémorisé ici&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Checking from there…</source>
+        <translation>Vérification depuis l’enregistreur…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Terminé</translation>
+    </message>
+    <message>
+        <source>Test Again</source>
+        <translation>Tester à nouveau</translation>
+    </message>
+    <message>
+        <source>This stops the recorder&apos;s alerts, for your colleagues too. It deletes the copied file and secrets, and puts back what they replaced. The history stays.</source>
+        <translation>Ceci arrête les alertes de l’enregistreur, pour vos collègues aussi. Le fichier et les secrets copiés sont supprimés, et ce qu’ils remplaçaient est rétabli. L’historique reste.</translation>
+    </message>
+    <message>
+        <source>Keep It</source>
+        <translation>Le garder</translation>
+    </message>
+    <message>
+        <source>Remove the Recorder</source>
+        <translation>Supprimer l’enregistreur</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Supprimer…</translation>
+    </message>
+    <message>
+        <source>Removing…</source>
+        <translation>Suppression…</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Réessayer</translation>
     </message>
 </context>
 <context>
@@ -22761,6 +23067,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Its service is enabled on this computer</source>
         <translation>Son service est activé sur cet ordinateur</translation>
     </message>
+    <message>
+        <source>The cluster file or a secret has changed</source>
+        <translation>Le fichier de cluster ou un secret a changé</translation>
+    </message>
+    <message>
+        <source>Its service is not running</source>
+        <translation>Son service ne tourne pas</translation>
+    </message>
+    <message>
+        <source>It stops when its user logs out</source>
+        <translation>Il s’arrête quand son utilisateur se déconnecte</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupRowView</name>
@@ -22791,6 +23109,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Do Without</source>
         <translation>S’en passer</translation>
+    </message>
+    <message>
+        <source>Update…</source>
+        <translation>Mettre à jour…</translation>
     </message>
 </context>
 <context>

@@ -4303,34 +4303,102 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
-    <name>RecorderForm</name>
+    <name>RecorderMachine</name>
     <message>
-        <source>Agree and Test</source>
-        <translation>同意してテスト</translation>
+        <source>The recorder did not answer.</source>
+        <translation>レコーダーから応答がありません。</translation>
     </message>
     <message>
-        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
-        <translation>常時稼働のマシンに Rollcall をインストールし、クラスターファイルをコピーしてください。サービスはキーチェーンを開けないため、シークレットはファイルに置きます。その後、そのマシンで次を実行します:</translation>
+        <source>It failed on the recorder: %1</source>
+        <translation>レコーダーで失敗しました: %1</translation>
     </message>
     <message>
-        <source>Show the Steps</source>
-        <translation>手順を表示</translation>
+        <source>A service cannot have this name. Try “%1”.</source>
+        <translation>この名前はサービスに使えません。「%1」を試してください。</translation>
     </message>
     <message>
-        <source>Login</source>
-        <translation>ログイン</translation>
+        <source>Rollcall is not installed there, or does not start.</source>
+        <translation>Rollcall がインストールされていないか、起動しません。</translation>
     </message>
     <message>
-        <source>Name there</source>
-        <translation>接続先での名前</translation>
+        <source>Rollcall %1 is too old for this. Upgrade it there first.</source>
+        <translation>Rollcall %1 は古すぎます。先にアップグレードしてください。</translation>
     </message>
     <message>
-        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
-        <translation>このウィンドウが見逃した分を取得するため、ssh で読み取り専用コマンドを 1 つ実行します:</translation>
+        <source>systemd runs no services for %1 there.</source>
+        <translation>そのマシンの systemd は %1 のサービスを実行していません。</translation>
     </message>
     <message>
-        <source>Enter something like %1</source>
-        <translation>%1 のように入力してください</translation>
+        <source>That login leads to your own cluster file. Choose “Record on this computer”.</source>
+        <translation>このログイン先は自分のクラスターファイルです。「このコンピューターで記録」を選んでください。</translation>
+    </message>
+    <message>
+        <source>The status page needs a folder that %1 may write to.</source>
+        <translation>ステータスページには %1 が書き込めるフォルダーが必要です。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied, because the files there have changed meanwhile.</source>
+        <translation>コピー先のファイルが変更されたため、何もコピーしていません。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the recorder refuses this file and may need an upgrade: %1</source>
+        <translation>レコーダーがこのファイルを拒否したため、何も変更していません。アップグレードが必要かもしれません: %1</translation>
+    </message>
+    <message>
+        <source>The service is not running.</source>
+        <translation>サービスは動作していません。</translation>
+    </message>
+    <message>
+        <source>The service is running.</source>
+        <translation>サービスは動作しています。</translation>
+    </message>
+    <message>
+        <source>It stops whenever %1 is logged out, and Rollcall may not change that. Run this there:</source>
+        <translation>%1 がログアウトすると停止します。Rollcall には変更する権限がありません。そのマシンで次を実行してください:</translation>
+    </message>
+    <message>
+        <source>The status page is written, but %1 is closed to other users. Check that your web server can read it.</source>
+        <translation>ステータスページは書き込まれていますが、他のユーザーは %1 にアクセスできません。Web サーバーが読めるか確認してください。</translation>
+    </message>
+    <message>
+        <source>The status page is written to %1.</source>
+        <translation>ステータスページは %1 に書き込まれています。</translation>
+    </message>
+    <message>
+        <source>The status page has not been written.</source>
+        <translation>ステータスページは書き込まれていません。</translation>
+    </message>
+    <message>
+        <source>The cluster could not be checked from there.</source>
+        <translation>レコーダーからクラスターを確認できませんでした。</translation>
+    </message>
+    <message>
+        <source>Seen from there: %1</source>
+        <translation>レコーダーから見た状態: %1</translation>
+    </message>
+    <message>
+        <source>Not checked from there: %1</source>
+        <translation>レコーダーから未確認: %1</translation>
+    </message>
+    <message>
+        <source>The recorder cannot log in to %1</source>
+        <translation>レコーダーからログインできません: %1</translation>
+    </message>
+    <message>
+        <source>It alerts nobody yet. Add a channel under Alerts, then update the recorder.</source>
+        <translation>まだ誰にも通知されません。「アラート」でチャネルを追加し、レコーダーを更新してください。</translation>
+    </message>
+    <message>
+        <source>No test alert could be sent from there.</source>
+        <translation>レコーダーからテストアラートを送信できませんでした。</translation>
+    </message>
+    <message>
+        <source>Its test alert was accepted (%1): %2</source>
+        <translation>テストアラートは受理されました（%1）: %2</translation>
+    </message>
+    <message>
+        <source>Its test alert failed (%1): %2</source>
+        <translation>テストアラートに失敗しました（%1）: %2</translation>
     </message>
 </context>
 <context>
@@ -17772,6 +17840,22 @@ No output: nothing since the last boot points to memory.</source>
         <source>While the recorder is seen to serve a channel, this window sends only what the recorder cannot see.</source>
         <translation>レコーダーがチャンネルを担当している間、このウィンドウはレコーダーが検知できないものだけを送信します。</translation>
     </message>
+    <message>
+        <source>Test Paging…</source>
+        <translation>呼び出しをテスト…</translation>
+    </message>
+    <message>
+        <source>Send a critical test</source>
+        <translation>重大レベルのテストを送信</translation>
+    </message>
+    <message>
+        <source>This pages whoever is on call. The incident stays open until you resolve it in PagerDuty.</source>
+        <translation>オンコール担当者を呼び出します。インシデントは PagerDuty で解決するまで残ります。</translation>
+    </message>
+    <message>
+        <source>Page Now</source>
+        <translation>今すぐ呼び出す</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
@@ -21154,6 +21238,18 @@ No output: nothing since the last boot points to memory.</source>
         <source>Not stored: %1</source>
         <translation>保存されませんでした: %1</translation>
     </message>
+    <message>
+        <source>The key of the client certificate</source>
+        <translation>クライアント証明書の鍵</translation>
+    </message>
+    <message>
+        <source>The header %1 of the probe %2</source>
+        <translation>プローブ %2 のヘッダー %1</translation>
+    </message>
+    <message>
+        <source>The token for health checks</source>
+        <translation>ヘルスチェック用トークン</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -21853,6 +21949,49 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderCopy</name>
+    <message>
+        <source>First agree to what this cluster file sends. A recorder gets only what you have agreed to.</source>
+        <translation>先にこのクラスターファイルの送信内容に同意してください。レコーダーには同意したものだけが渡されます。</translation>
+    </message>
+    <message>
+        <source>A secret cannot be read here: %1</source>
+        <translation>シークレットを読み取れません: %1</translation>
+    </message>
+    <message>
+        <source>No certificate can be read from %1.</source>
+        <translation>%1 から証明書を読み取れません。</translation>
+    </message>
+    <message>
+        <source>%1 is an ssh key, and those are never copied.</source>
+        <translation>%1 は ssh 鍵のため、コピーされません。</translation>
+    </message>
+    <message>
+        <source>This cluster file has no channel, so the recorder will alert nobody.</source>
+        <translation>このクラスターファイルにはチャネルがないため、レコーダーは誰にも通知しません。</translation>
+    </message>
+    <message>
+        <source>The recorder will not log in to the hosts, because you have not agreed to that here.</source>
+        <translation>同意がないため、レコーダーはホストにログインしません。</translation>
+    </message>
+    <message>
+        <source>Your ssh keys are not copied. To reach the hosts, the service needs a key without a passphrase.</source>
+        <translation>ssh 鍵はコピーされません。サービスがホストに接続するには、パスフレーズのない鍵が必要です。</translation>
+    </message>
+    <message>
+        <source>Your login to Kubernetes is not copied. The recorder needs its own context “%1”.</source>
+        <translation>Kubernetes の認証情報はコピーされません。レコーダーには専用のコンテキスト「%1」が必要です。</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
+        <translation>アップグレードするまで、レコーダーはアクセスログを読まず、計画作業も共有されません。</translation>
+    </message>
+    <message>
+        <source>The recorder cannot read the access log, which is on this computer.</source>
+        <translation>アクセスログはこのコンピューターにあるため、レコーダーからは読めません。</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecorderFetch</name>
     <message>
         <source>It did not answer in time.</source>
@@ -21877,6 +22016,173 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The history cannot be fetched from %1. %2</source>
         <translation>%1 から履歴を取得できません。%2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderForm</name>
+    <message>
+        <source>Continue</source>
+        <translation>続行</translation>
+    </message>
+    <message>
+        <source>Record on this computer</source>
+        <translation>このコンピューターで記録</translation>
+    </message>
+    <message>
+        <source>Commands that this window runs there after the setup</source>
+        <translation>設定後にこのウィンドウが実行するコマンド</translation>
+    </message>
+    <message>
+        <source>Choose a machine that stays on and has Rollcall installed. You will see what is copied there before anything changes.</source>
+        <translation>Rollcall がインストールされた常時稼働のマシンを選んでください。変更の前に、コピーする内容を表示します。</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>ログイン</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>接続先での名前</translation>
+    </message>
+    <message>
+        <source>Status page</source>
+        <translation>ステータスページ</translation>
+    </message>
+    <message>
+        <source>Optional: %1</source>
+        <translation>任意: %1</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>%1 のように入力してください</translation>
+    </message>
+    <message>
+        <source>For the status page, enter a full path that ends in .html.</source>
+        <translation>ステータスページには .html で終わる絶対パスを入力してください。</translation>
+    </message>
+    <message>
+        <source>%1 already has the cluster “%2”. Connecting to it copies nothing.</source>
+        <translation>%1 にはすでにクラスター「%2」があります。接続しても何もコピーされません。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>接続</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>置き換え…</translation>
+    </message>
+    <message>
+        <source>The cluster “%1” has this name there. Choose another.</source>
+        <translation>この名前はクラスター「%1」が使っています。別の名前を選んでください。</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>キーチェーンの応答待ち…</translation>
+    </message>
+    <message>
+        <source>The service watches this cluster file, and shares this window&apos;s history.</source>
+        <translation>サービスはこのクラスターファイルを使い、このウィンドウと履歴を共有します。</translation>
+    </message>
+    <message>
+        <source>%1 has Rollcall %2. The cluster file goes to %3.</source>
+        <translation>%1 には Rollcall %2 があります。クラスターファイルは %3 にコピーされます。</translation>
+    </message>
+    <message>
+        <source>These go to %1, as unencrypted files that are private to %2:</source>
+        <translation>次のものを、%2 専用の暗号化されないファイルとして %1 にコピーします:</translation>
+    </message>
+    <message>
+        <source>The certificates in %1</source>
+        <translation>%1 内の証明書</translation>
+    </message>
+    <message>
+        <source>The recorder may send what you have agreed to here. Rollcall starts it, and sends a test alert through each channel.</source>
+        <translation>レコーダーは、ここで同意した内容を送信できます。Rollcall はレコーダーを起動し、各チャネルにテストアラートを送ります。</translation>
+    </message>
+    <message>
+        <source>It also turns on lingering, so that the services of %1 run without a login.</source>
+        <translation>また、%1 のサービスがログインなしで動くよう linger を有効にします。</translation>
+    </message>
+    <message>
+        <source>The recorder may also run these read-only commands on the hosts:</source>
+        <translation>レコーダーは、ホストで次の読み取り専用コマンドも実行できます:</translation>
+    </message>
+    <message>
+        <source>It already records %1. To connect to that instead, enter its name above.</source>
+        <translation>すでに %1 を記録しています。接続するには、上にその名前を入力してください。</translation>
+    </message>
+    <message>
+        <source>This replaces %1. Removing the recorder puts it back.</source>
+        <translation>%1 を置き換えます。レコーダーを削除すると元に戻ります。</translation>
+    </message>
+    <message>
+        <source>This replaces the file and the secrets that were copied there before. They are not kept.</source>
+        <translation>以前コピーされたファイルとシークレットを置き換えます。元の内容は残りません。</translation>
+    </message>
+    <message>
+        <source>The file was edited there. It is replaced, and a copy stays beside it.</source>
+        <translation>ファイルはレコーダー上で編集されています。置き換えて、同じ場所にコピーを残します。</translation>
+    </message>
+    <message>
+        <source>Your other recorder for this cluster keeps running until you remove it.</source>
+        <translation>このクラスターのもう一方のレコーダーは、削除するまで動作し続けます。</translation>
+    </message>
+    <message>
+        <source>Replace and Start</source>
+        <translation>置き換えて開始</translation>
+    </message>
+    <message>
+        <source>Copy and Start</source>
+        <translation>コピーして開始</translation>
+    </message>
+    <message>
+        <source>Update and Restart</source>
+        <translation>更新して再起動</translation>
+    </message>
+    <message>
+        <source>Copying, and starting the service…</source>
+        <translation>コピーしてサービスを起動しています…</translation>
+    </message>
+    <message>
+        <source>The recorder was started, but not saved here: %1</source>
+        <translation>レコーダーは起動しましたが、設定を保存できませんでした: %1</translation>
+    </message>
+    <message>
+        <source>Checking from there…</source>
+        <translation>レコーダーから確認しています…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>完了</translation>
+    </message>
+    <message>
+        <source>Test Again</source>
+        <translation>再テスト</translation>
+    </message>
+    <message>
+        <source>This stops the recorder&apos;s alerts, for your colleagues too. It deletes the copied file and secrets, and puts back what they replaced. The history stays.</source>
+        <translation>同僚宛ても含め、レコーダーのアラートが止まります。コピーしたファイルとシークレットを削除し、置き換えたものを元に戻します。履歴は残ります。</translation>
+    </message>
+    <message>
+        <source>Keep It</source>
+        <translation>残す</translation>
+    </message>
+    <message>
+        <source>Remove the Recorder</source>
+        <translation>レコーダーを削除</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>削除…</translation>
+    </message>
+    <message>
+        <source>Removing…</source>
+        <translation>削除しています…</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>再試行</translation>
     </message>
 </context>
 <context>
@@ -22526,6 +22832,18 @@ No output: nothing since the last boot points to memory.</source>
         <source>Its service is enabled on this computer</source>
         <translation>このコンピューターでサービスが有効です</translation>
     </message>
+    <message>
+        <source>The cluster file or a secret has changed</source>
+        <translation>クラスターファイルかシークレットが変更されました</translation>
+    </message>
+    <message>
+        <source>Its service is not running</source>
+        <translation>サービスが動作していません</translation>
+    </message>
+    <message>
+        <source>It stops when its user logs out</source>
+        <translation>ユーザーがログアウトすると停止します</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SetupRowView</name>
@@ -22556,6 +22874,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Do Without</source>
         <translation>使用しない</translation>
+    </message>
+    <message>
+        <source>Update…</source>
+        <translation>更新…</translation>
     </message>
 </context>
 <context>
