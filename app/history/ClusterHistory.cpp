@@ -141,11 +141,12 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     if ((!isLoaded() || (m_takingOver.isRunning() && !isFollowing())) && isWithin(m_takenAt, state->at, TakeOverEvery))
         return;
     m_takenAt = state->at;
+    m_book->setFollowing(isFollowing());
     const std::vector<IncidentChange> changes = m_book->take(*state);
     const UptimeTracker &uptime = m_book->uptime();
     for (const UptimeSpan &span : uptime.changed())
         m_unsavedUptime[span.from] = span;
-    if (isLoaded() && !isFollowing())
+    if (isLoaded())
         apply(changes);
     const bool isResumed = std::exchange(m_resumedAt, uptime.resumedAt()) != uptime.resumedAt();
     if (isResumed || !changes.empty() || !uptime.present() || !isWithin(m_uptimeSavedAt, state->at, SaveUptimeEvery)) {
@@ -222,26 +223,24 @@ bool ClusterHistory::isFollowing() const
     return m_turn == Turn::Other || (m_turn == Turn::Awaited && m_incidents.trouble() == StoreTrouble::Locked);
 }
 
-bool ClusterHistory::canSave() const
-{
-    return !m_takingOver.isRunning() && m_incidents.trouble() != StoreTrouble::Locked;
-}
-
 void ClusterHistory::setTurn(Turn turn)
 {
+    const bool wasWriter = isWriter();
     const Turn before = std::exchange(m_turn, turn);
     if (turn == Turn::Other ? before != turn : before == Turn::Other || !isWriter()) {
         const auto mode = turn == Turn::Other ? Database::Mode::StandBy : Database::Mode::Write;
         saveProgress();
-        if (turn == Turn::Other && !m_takingOver.isRunning())
+        if (wasWriter)
             m_incidents.write(m_book->open());
+        if (before == Turn::Other)
+            m_takingOver = {};
         m_incidents.setMode(mode);
         m_samples->reopen(mode);
         m_recorder->reopen(mode);
     }
     if (turn == Turn::Other && !m_takingOver.isRunning())
         m_takingOver = m_incidents.load([this](IncidentStore::Content &&content) { adopt(std::move(content), true); });
-    else if (isFollowing())
+    else if (isFollowing() || before == Turn::Other)
         takeOver();
     if (before != turn)
         Q_EMIT troublesChanged();
@@ -255,34 +254,65 @@ void ClusterHistory::takeOver()
     m_takingOver =
         m_incidents.takeOver([this, wasFollowing = isFollowing()](std::optional<IncidentStore::Content> &&content) {
             if (content)
-                adopt(*std::move(content), wasFollowing);
+                adopt(*content, wasFollowing);
             else if (wasFollowing || m_incidents.trouble() == StoreTrouble::Locked)
                 return;
-            m_unsavedAcknowledgements.clear();
+            m_book->setFollowing(false);
             m_incidents.write(m_book->open());
-            if (std::exchange(m_hasUnsavedMaintenance, false))
+            if (content)
                 m_incidents.writeMaintenance(m_book->maintenance());
         });
 }
 
+/// Every copy is told of acknowledgements and maintenance, so the stored ones may be older.
+void ClusterHistory::keepOwnEdits(IncidentStore::Content &content, bool wasFollowing)
+{
+    for (const Incident &own : m_book->open()) {
+        const auto stored = std::ranges::find(content.open, own.id, &Incident::id);
+        if (stored != content.open.end() && (wasFollowing || (own.acknowledgement && own.key == stored->key)))
+            stored->acknowledgement = own.acknowledgement;
+    }
+    if (!content.isFirst)
+        return;
+    std::vector<MaintenanceWindow> windows = maintenance();
+    std::ranges::copy_if(content.maintenance, std::back_inserter(windows), [this](const MaintenanceWindow &stored) {
+        return std::ranges::count(maintenance(), stored.id, &MaintenanceWindow::id) == 0;
+    });
+    m_book->setMaintenance(std::move(windows));
+    Q_EMIT maintenanceChanged();
+}
+
 void ClusterHistory::adopt(IncidentStore::Content content, bool wasFollowing)
 {
-    for (Incident &incident : content.open) {
-        if (const auto own = m_unsavedAcknowledgements.find(incident.id); own != m_unsavedAcknowledgements.end())
-            incident.acknowledgement = own->second;
-    }
-    // A running watch keeps tracking while another one writes, which may be suspended.
-    if (m_isWatching && m_turn == Turn::Other) {
+    const auto outline = [](const Incident &each) {
+        return std::tie(each.id, each.code, each.severity, each.acknowledgement);
+    };
+    const bool isNews =
+        content.nextId != m_book->nextId() || !std::ranges::equal(content.open, m_followed, {}, outline, outline);
+    m_followed = content.open;
+    std::vector<IncidentChange> changes;
+    if (wasFollowing && m_isWatching) {
+        const std::vector<Incident> before = m_book->open();
         m_book->align(content.open, content.nextId);
+        for (const Incident &own : m_book->open()) {
+            if (std::ranges::count(before, own.id, &Incident::id) == 0)
+                changes.push_back({IncidentChange::Kind::Changed, own, !own.obstacle.isEmpty()});
+        }
+    }
+    keepOwnEdits(content, wasFollowing);
+    // A running watch keeps tracking while another one writes, which may hang or see less.
+    if (m_isWatching && m_turn == Turn::Other) {
+        if (isNews || !changes.empty())
+            Q_EMIT incidentsChanged(changes);
     } else if (!wasFollowing || m_isWatching) {
+        for (Incident &closed : wasFollowing ? m_book->dropClosed(content.open) : std::vector<Incident>()) {
+            closed.closedAt = utc();
+            changes.push_back({IncidentChange::Kind::Closed, std::move(closed)});
+        }
         m_book->restore(std::move(content.open), content.nextId, content.last);
-        Q_EMIT incidentsChanged({});
+        Q_EMIT incidentsChanged(changes);
     } else if (content.open != m_book->open() || content.nextId > m_book->nextId()) {
         replaceOpen(std::move(content.open), content.nextId, {});
-    }
-    if (!m_hasUnsavedMaintenance && content.maintenance != m_book->maintenance()) {
-        m_book->setMaintenance(std::move(content.maintenance));
-        Q_EMIT maintenanceChanged();
     }
 }
 
@@ -304,6 +334,15 @@ void ClusterHistory::replaceOpen(std::vector<Incident> open, qint64 nextId, cons
     }
     m_book->replace(std::move(open), nextId);
     Q_EMIT incidentsChanged(changes);
+}
+
+bool ClusterHistory::canFill() const
+{
+    constexpr qint64 LongestReturn = 45'000;
+    return isWriter() && (std::abs(utc().toMSecsSinceEpoch() - m_resumedAt) > LongestReturn ||
+                          std::ranges::none_of(m_book->open(), [](const Incident &each) {
+                              return each.wasAllSilent && each.isOngoing();
+                          }));
 }
 
 Job ClusterHistory::readGaps(const QString &recorder, qint64 to,
@@ -381,29 +420,33 @@ void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
                                     isOpened ? HistoryEvent::Kind::IncidentOpened : HistoryEvent::Kind::IncidentClosed,
                                     incident.targets.size() == 1 ? incident.targets.front() : QString(), facts});
     }
-    if (!m_takingOver.isRunning()) // while taking over, all incidents are written at the end
+    if (!m_takingOver.isRunning() && !isFollowing()) // while taking over, all incidents are written at the end
         m_incidents.write(std::move(incidents));
     Q_EMIT incidentsChanged(changes);
 }
 
 void ClusterHistory::acknowledge(qint64 id, const Acknowledgement &acknowledgement)
 {
-    if (!canSave() && !acknowledgement.reason.trimmed().isEmpty())
-        m_unsavedAcknowledgements[id] = acknowledgement;
-    apply(m_book->acknowledge(id, acknowledgement));
+    setAcknowledgement(id, acknowledgement);
 }
 
 void ClusterHistory::withdrawAcknowledgement(qint64 id)
 {
-    if (!canSave())
-        m_unsavedAcknowledgements[id].reset();
-    apply(m_book->acknowledge(id, std::nullopt));
+    setAcknowledgement(id, std::nullopt);
+}
+
+void ClusterHistory::setAcknowledgement(qint64 id, const std::optional<Acknowledgement> &acknowledgement)
+{
+    if (m_turn != Turn::Other || std::ranges::count(m_book->open(), id, &Incident::id) > 0)
+        return apply(m_book->acknowledge(id, acknowledgement));
+    // Only the writer sees this one. It learns of the edit from whoever listens.
+    IncidentTracker writer;
+    writer.restore(m_followed, 0);
+    apply(writer.acknowledge(id, acknowledgement));
 }
 
 void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
 {
-    if (!canSave())
-        m_hasUnsavedMaintenance = true;
     m_incidents.writeMaintenance(windows);
     m_book->setMaintenance(std::move(windows));
     Q_EMIT maintenanceChanged();

@@ -13,6 +13,7 @@
 
 namespace rollcall {
 
+class AnswerFetch;
 class FlightRecorder;
 class SampleStore;
 struct HistoryExcerpt;
@@ -59,15 +60,15 @@ public:
     enum class Turn {
         Own,     ///< if another copy writes the files, that is a trouble
         Awaited, ///< another copy may have to let go of them first
-        Other    ///< another copy writes them, and this one shows its incidents
+        Other    ///< another copy writes them, and numbers the incidents
     };
     /// Call again every second unless isWriter().
     void setTurn(Turn turn);
     bool isWriter() const;
-    /// Whether a person changed something that could not be written yet.
-    bool hasUnsaved() const { return m_hasUnsavedMaintenance || !m_unsavedAcknowledgements.empty(); }
 
     // For RecorderFetch.
+    /// False while the nodes return from a silence: an incident that is refuted before its end would begin anew.
+    bool canFill() const;
     /// See IncidentStore::readGaps(). Only gaps that are over.
     Job readGaps(const QString &recorder, qint64 to, std::function<void(std::vector<IncidentStore::Gap> &&)> done);
     /// Stores what is new in the excerpt. The gap is closed last, so that an interrupted call is repeated.
@@ -75,6 +76,10 @@ public:
     /// How the fetching goes, translated; empty if there is nothing to say. One of the troubles().
     const QString &fetchNote() const { return m_fetchNote; }
     void setFetchNote(const QString &note);
+
+    /// Has the raw answers of the times that were filled. Null without a recorder.
+    const AnswerFetch *answerFetch() const { return m_answerFetch.get(); }
+    void setAnswerFetch(std::shared_ptr<const AnswerFetch> fetch) { m_answerFetch = std::move(fetch); }
 
     IncidentTracker *tracker() override { return m_book.get(); }
     void answered(const Answer &answer, const Observation &observation, const QString &target) override;
@@ -93,11 +98,12 @@ Q_SIGNALS:
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
     bool isFollowing() const;
-    bool canSave() const;
+    void setAcknowledgement(qint64 id, const std::optional<Acknowledgement> &acknowledgement);
     void saveProgress();
     void forgetOld(qint64 now);
     void takeOver();
     void adopt(IncidentStore::Content content, bool wasFollowing);
+    void keepOwnEdits(IncidentStore::Content &content, bool wasFollowing);
     void replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched);
     void fillIncidents(const std::shared_ptr<const HistoryExcerpt> &excerpt, const Job::Link &job,
                        const std::function<void(bool &&)> &done);
@@ -121,9 +127,9 @@ private:
     Job m_forgetting;
     bool m_wantsPast = false;
     bool m_wantsPastRates = false;
-    Job m_takingOver; ///< checking whether the other copy of the program has ended
-    bool m_hasUnsavedMaintenance = false;
-    std::map<qint64, std::optional<Acknowledgement>> m_unsavedAcknowledgements;
+    Job m_takingOver;                 ///< checking whether the other copy of the program has ended
+    std::vector<Incident> m_followed; ///< the open ones of the copy that writes
+    std::shared_ptr<const AnswerFetch> m_answerFetch;
     Turn m_turn = Turn::Own;
     qint64 m_resumedAt = 0;
     QString m_fetchNote;

@@ -95,6 +95,13 @@ bool makeEmpty(QFile &file)
     return file.open(QIODevice::WriteOnly) && file.setPermissions(OwnerOnly);
 }
 
+/// A link shares the lock of its target.
+QString lockOfDatabase(const QString &path)
+{
+    const QFileInfo file(path);
+    return (file.isSymLink() ? file.symLinkTarget() : path) + u".lock"_s;
+}
+
 } // namespace
 
 StoreTrouble storeTroubleOf(const QSqlError &error)
@@ -131,10 +138,20 @@ QString noRoomFor(const QString &path)
     return u"there is no room for %1: make room on its disk; it is tried again"_s.arg(path);
 }
 
-QString Database::setAside(const QString &path)
+bool Database::hasLostLock() const
+{
+    return m_lock && !m_lock->isHeld();
+}
+
+void Database::revokeLock(const QString &path)
+{
+    QFile::remove(lockOfDatabase(path));
+}
+
+QString Database::setAside(const QString &path, const QString &label)
 {
     for (int i = 1; i < 100; ++i) {
-        const QString name = u"%1.damaged-%2"_s.arg(path).arg(i);
+        const QString name = u"%1.%2-%3"_s.arg(path, label, QString::number(i));
         if (QFile::exists(name))
             continue;
         for (const QString &part : {u"-wal"_s, u"-shm"_s}) {
@@ -162,7 +179,7 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
     } else if (mode == Mode::Write) {
         if (!QFileInfo::exists(folder) && QDir().mkpath(folder))
             QFile::setPermissions(folder, OwnerOnly | QFileDevice::ExeOwner);
-        if (auto lock = FileLock::take(path + u".lock"_s)) {
+        if (auto lock = FileLock::take(lockOfDatabase(path))) {
             database->m_lock = std::move(lock).value();
         } else if (lock.error().code == FileLock::Held) {
             suffer(StoreTrouble::Locked, locked);

@@ -69,6 +69,10 @@ public:
 
     QSqlDatabase &connection() { return m_connection; }
     bool canWrite() const { return m_trouble == StoreTrouble::None; }
+    /// Whether another copy has taken the file since, by revokeLock(). Nothing may be committed then.
+    bool hasLostLock() const;
+    /// Frees the file from a writer that is suspended.
+    static void revokeLock(const QString &path);
     /// Why it was opened read-only.
     StoreTrouble trouble() const { return m_trouble; }
     /// English, with the path and a remedy; empty without trouble.
@@ -78,9 +82,9 @@ public:
     const QString &path() const { return m_path; }
     /// The new path of the damaged file that this one replaces; empty if there was none.
     const QString &setAsideAs() const { return m_setAsideAs; }
-    /// Renames a damaged file so that nothing in it is lost, and returns its new path; empty if that failed.
+    /// Renames a file so that nothing in it is lost, and returns its new path; empty if that failed.
     /// The file must not be open.
-    static QString setAside(const QString &path);
+    static QString setAside(const QString &path, const QString &label = QStringLiteral("damaged"));
 
 private:
     Database() = default;

@@ -3,6 +3,7 @@
 #include "history/HistoryHandover.h"
 
 #include "history/ClusterHistory.h"
+#include "history/StoredHistory.h"
 #include "platform/BackgroundTask.h"
 #include "platform/FileLock.h"
 
@@ -29,10 +30,12 @@ HistoryHandover::~HistoryHandover()
 void HistoryHandover::setPaused(bool isPaused)
 {
     m_isPaused = isPaused;
+    if (!m_timer->isActive() && !m_looking.isRunning() && m_clock.now() - m_lookedAt >= std::chrono::seconds(1))
+        look();
     schedule();
 }
 
-/// A window that writes has nothing to look out for, and lets the computer rest.
+/// A window that writes looks only when a snapshot wakes it anyway, to let the computer rest.
 void HistoryHandover::schedule()
 {
     if (!m_timer->isActive() && !m_looking.isRunning() &&
@@ -44,19 +47,28 @@ void HistoryHandover::look()
 {
     using Seen = std::pair<std::shared_ptr<FileLock>, bool>;
     const bool isWindow = m_role == Role::Window;
-    const bool isActive = !m_isPaused || m_history.hasUnsaved();
-    const auto probe = [isWindow, isActive, folder = m_history.folder(), own = m_presence] {
-        const auto path = [&folder](bool ofWindow) -> QString {
-            return folder + (ofWindow ? u"/window.lock"_s : u"/service.lock"_s);
+    constexpr int PatientAttempts = 6;
+    m_lookedAt = m_clock.now();
+    const auto probe = [isWindow, insists = m_attempts == PatientAttempts, folder = m_history.folder(),
+                        own = m_presence] {
+        const auto isHeld = [](const QString &path) {
+            if (!QFile::exists(path))
+                return false;
+            const auto lock = FileLock::take(path);
+            return !lock && lock.error().code == FileLock::Held;
         };
-        Seen seen{isActive ? own : nullptr, false};
-        if (isActive && !own) {
-            if (auto taken = FileLock::take(path(isWindow), AtOnce))
+        const QString service = folder + u"/service.lock"_s;
+        const QString window = folder + u"/follower.lock"_s;
+        // The window of 0.4.0 has a lock of its own, and never yields.
+        Seen seen{own, isHeld(isWindow ? service : QString(folder + u"/window.lock"_s))};
+        if (!own) {
+            if (auto taken = FileLock::take(isWindow ? window : service, isWindow ? Milliseconds(0) : AtOnce))
                 seen.first = std::move(taken).value();
         }
-        if (!(isWindow && isActive) && QFile::exists(path(!isWindow))) {
-            const auto other = FileLock::take(path(!isWindow));
-            seen.second = !other && other.error().code == FileLock::Held;
+        // A window that has not let go by now is suspended.
+        if (!isWindow && insists && own && !seen.second && isHeld(window)) {
+            for (const auto fileIn : {storedhistory::incidentsIn, storedhistory::samplesIn, storedhistory::recordingIn})
+                Database::revokeLock(fileIn(folder));
         }
         return seen;
     };

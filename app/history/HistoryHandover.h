@@ -13,8 +13,8 @@ namespace rollcall {
 class ClusterHistory;
 class FileLock;
 
-/// Decides who writes a history that both the window and `watch --keep` have open. The window does unless it is
-/// paused, because people acknowledge incidents there. Each side shows that it is watching by locking a file.
+/// Decides who writes a history that both the window and `watch --keep` have open. The service does, because a
+/// window may be suspended at any time. Each side shows that it is there by locking a file.
 class HistoryHandover final : public QObject
 {
 public:
@@ -22,6 +22,7 @@ public:
     HistoryHandover(ClusterHistory &history, Clock &clock, Role role);
     ~HistoryHandover() override;
 
+    /// Call with each snapshot.
     void setPaused(bool isPaused);
 
 private:
@@ -32,6 +33,7 @@ private:
     Clock &m_clock;
     Role m_role;
     std::shared_ptr<FileLock> m_presence;
+    TimePoint m_lookedAt;
     bool m_isPaused = false;
     int m_attempts = 0; ///< to take over, in a row
     Job m_looking;

@@ -12,13 +12,17 @@ StoreFile::StoreFile(QString path, const Database::Schema &schema, Repair repair
 
 Database *StoreFile::database()
 {
+    if (m_database && m_database->hasLostLock()) {
+        m_mode = Database::Mode::StandBy;
+        close();
+    }
     if (m_database || m_hasFailed)
         return m_database.get();
     if (QString note = m_mode == Database::Mode::Write ? m_repair(m_path) : QString(); !note.isEmpty())
         m_repairNote = std::move(note);
     auto opened = Database::open(m_path, m_schema, m_mode);
     if (!opened) {
-        m_hasFailed = true;
+        m_hasFailed = m_mode != Database::Mode::StandBy; // the writer may be about to make it
         say(storeTroubleOf(opened.error()), opened.error().message);
         return nullptr;
     }
@@ -41,6 +45,7 @@ void StoreFile::setMode(Database::Mode mode)
 {
     m_mode = mode;
     if (mode == Database::Mode::StandBy) {
+        m_hasFailed = false;
         close();
         database();
     }
@@ -51,7 +56,7 @@ bool StoreFile::transaction(const std::function<bool(QSqlQuery &query)> &work)
     if (!database() || !m_database->canWrite())
         return false;
     QSqlQuery query(m_database->connection());
-    bool isDone = query.exec(u"BEGIN IMMEDIATE"_s) && work(query);
+    bool isDone = query.exec(u"BEGIN IMMEDIATE"_s) && work(query) && !m_database->hasLostLock();
     QSqlError error = query.lastError();
     if (isDone) {
         isDone = query.exec(u"COMMIT"_s);

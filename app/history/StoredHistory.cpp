@@ -85,6 +85,12 @@ Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint
     return read;
 }
 
+Result<std::vector<MaintenanceWindow>> maintenance(const QString &folder)
+{
+    return readRows(folder, u"maintenance"_s, u"SELECT content FROM maintenance ORDER BY id"_s, maintenanceFrom,
+                    nullptr);
+}
+
 Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage)
 {
     auto read =

@@ -5,6 +5,7 @@
 #include "base/Result.h"
 #include "history/samples/Series.h"
 #include "incidents/Incident.h"
+#include "incidents/Maintenance.h"
 #include "incidents/UptimeSpan.h"
 
 #include <QString>
@@ -28,5 +29,7 @@ Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint
                                         QString *damage = nullptr);
 /// The spans that overlap the range, with the harm of the incidents, oldest first. Format 1 has none.
 Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
+
+Result<std::vector<MaintenanceWindow>> maintenance(const QString &folder);
 
 } // namespace rollcall::storedhistory

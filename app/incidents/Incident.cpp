@@ -15,6 +15,20 @@ std::vector<UptimeSpan> Incident::felt() const
     return spansWithin(std::move(spans), 0, std::numeric_limits<qint64>::max());
 }
 
+void Incident::outgrowAcknowledgement()
+{
+    formerAcknowledgements = acknowledgements();
+    acknowledgement.reset();
+}
+
+std::vector<Acknowledgement> Incident::acknowledgements() const
+{
+    std::vector<Acknowledgement> all = formerAcknowledgements;
+    if (acknowledgement && std::ranges::count(all, *acknowledgement) == 0)
+        all.push_back(*acknowledgement);
+    return all;
+}
+
 qint64 Incident::feltSeconds() const
 {
     if (key.isEmpty() || key.startsWith(u"stored-") || key.startsWith(u"alert-"))

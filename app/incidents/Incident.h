@@ -92,9 +92,10 @@ struct Incident
     std::vector<Harm> harms;
     QString obstacle;     ///< why it cannot be checked, or ended without proof; an English clause
     QDateTime lastSeenAt; ///< only if it may have ended unseen since
-    std::vector<std::pair<qint64, qint64>> unseen; ///< when it could not be checked
-    QJsonObject usual;                             ///< while an activity fails: see ActivityReadings::memory
-    bool wasAllSilent = false;                     ///< a stalled VPN looks the same
+    std::vector<std::pair<qint64, qint64>> unseen;       ///< when it could not be checked
+    QJsonObject usual;                                   ///< while an activity fails: see ActivityReadings::memory
+    bool wasAllSilent = false;                           ///< a stalled VPN looks the same
+    std::vector<Acknowledgement> formerAcknowledgements; ///< those that it has outgrown
 
     static constexpr std::size_t MostTurns = 100;
 
@@ -118,6 +119,11 @@ struct Incident
     std::vector<TargetFault> causes() const;
     /// Itself, and then its effects, as exports list them.
     std::vector<Incident> rows() const;
+    /// It is no longer what was acknowledged, but the note stays on record.
+    void outgrowAcknowledgement();
+    /// The former ones and the present one, oldest first.
+    std::vector<Acknowledgement> acknowledgements() const;
+
     bool isOpen() const { return !closedAt.isValid(); }
     bool isRoot() const { return cause == 0; }
     bool isAcknowledged(const QDateTime &now) const

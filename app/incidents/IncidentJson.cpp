@@ -136,6 +136,19 @@ QString isoOf(const QDateTime &moment)
     return moment.isValid() ? moment.toUTC().toString(Qt::ISODate) : QString();
 }
 
+QJsonObject noteJson(const Acknowledgement &note)
+{
+    return {{u"by"_s, note.by},
+            {u"reason"_s, note.reason},
+            {u"at"_s, momentOf(note.at)},
+            {u"until"_s, momentOf(note.until)}};
+}
+
+Acknowledgement noteFrom(const QJsonValue &json)
+{
+    return {json[u"by"].toString(), json[u"reason"].toString(), momentFrom(json[u"at"]), momentFrom(json[u"until"])};
+}
+
 } // namespace
 
 QJsonObject toJson(const Incident &incident)
@@ -156,12 +169,12 @@ QJsonObject toJson(const Incident &incident)
                      {u"course"_s, courseOf(incident)}};
     if (!incident.problem.isEmpty())
         json.insert(u"problem"_s, incident.problem);
-    if (const auto &known = incident.acknowledgement) {
-        json[u"acknowledged"_s] = QJsonObject{{u"by"_s, known->by},
-                                              {u"reason"_s, known->reason},
-                                              {u"at"_s, momentOf(known->at)},
-                                              {u"until"_s, momentOf(known->until)}};
-    }
+    if (incident.acknowledgement)
+        json[u"acknowledged"_s] = noteJson(*incident.acknowledgement);
+    QJsonArray former;
+    std::ranges::transform(incident.formerAcknowledgements, std::back_inserter(former), noteJson);
+    if (!former.isEmpty())
+        json[u"acknowledgedBefore"_s] = former;
     writeAccount(incident, json);
     return json;
 }
@@ -187,12 +200,10 @@ std::optional<Incident> incidentFrom(const QJsonObject &json)
     incident.times = std::max(1, json.value(u"times"_s).toInt(1));
     incident.isFlapping = json.value(u"flapping"_s).toBool();
     incident.isInMaintenance = json.value(u"maintenance"_s).toBool();
-    if (const QJsonValue known = json.value(u"acknowledged"_s); known.isObject()) {
-        const QJsonObject object = known.toObject();
-        incident.acknowledgement =
-            Acknowledgement{object.value(u"by"_s).toString(), object.value(u"reason"_s).toString(),
-                            momentFrom(object.value(u"at"_s)), momentFrom(object.value(u"until"_s))};
-    }
+    if (const QJsonValue known = json.value(u"acknowledged"_s); known.isObject())
+        incident.acknowledgement = noteFrom(known);
+    for (const QJsonValue each : json.value(u"acknowledgedBefore"_s).toArray())
+        incident.formerAcknowledgements.push_back(noteFrom(each));
     incident.course = courseFrom(json.value(u"course"_s).toArray());
     readAccount(json, incident);
     return incident;

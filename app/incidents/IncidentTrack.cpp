@@ -215,7 +215,7 @@ void IncidentTrack::takeLead(const ClusterState &state, const Finding &lead)
     describe(incident, state, lead);
     if (isSame && entryOf(lead.code).scope == Scope::Node && !isShared(lead.code) &&
         std::ranges::any_of(incident.targets, [&before](const QString &each) { return !before.contains(each); }))
-        incident.acknowledgement.reset(); // it was for another node
+        incident.outgrowAcknowledgement(); // it was for another node
     m_ledAt = now;
 }
 

@@ -92,7 +92,7 @@ void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId, const U
         own.isBorrowed = own.isBorrowed || !own.incident.isOngoing();
         own.absorbed.clear();
         if (own.incident.id > 0 && !own.isBorrowed)
-            own.incident.id = m_nextId++;
+            renumber(own, m_nextId++);
     }
     m_tracks.splice(m_tracks.begin(), stored);
 }
@@ -108,15 +108,64 @@ void IncidentTracker::replace(std::vector<Incident> open, qint64 nextId)
     m_tracks.splice(m_tracks.end(), kept);
 }
 
+void IncidentTracker::renumber(IncidentTrack &track, qint64 id)
+{
+    if (std::exchange(track.incident.id, id) >= FirstProvisionalId)
+        m_enriched.insert(track.incident.key);
+    for (Incident &each : track.absorbed)
+        each.cause = id;
+}
+
+void IncidentTracker::setFollowing(bool isFollowing)
+{
+    if (!std::exchange(m_isFollowing, isFollowing) || isFollowing)
+        return;
+    for (IncidentTrack &own : m_tracks) {
+        std::erase_if(own.absorbed, [](const Incident &each) { return each.id >= FirstProvisionalId; });
+        if (own.incident.id >= FirstProvisionalId && own.incident.isOpen() && !own.isBorrowed)
+            renumber(own, m_nextId++);
+    }
+}
+
 void IncidentTracker::align(const std::vector<Incident> &open, qint64 nextId)
 {
-    m_nextId = std::max(m_nextId, nextId);
-    for (const Incident &stored : open) {
-        if (IncidentTrack *own = stored.isRoot() ? twinOf(stored) : nullptr; own && own->incident.id > 0) {
-            own->incident.id = stored.id;
-            own->incident.acknowledgement = stored.acknowledgement;
+    m_nextId = nextId;
+    m_isFollowing = true;
+    for (IncidentTrack &own : m_tracks) {
+        Incident &incident = own.incident;
+        if (incident.id == 0 || !incident.isOpen() || own.isBorrowed)
+            continue;
+        const auto isAlike = [&own](const Incident &stored) {
+            return stored.key == own.incident.key || own.kin().intersects(kinOf(stored.causes()));
+        };
+        const auto namesake = std::ranges::find(open, incident.id, &Incident::id);
+        if (namesake != open.end() && isAlike(*namesake))
+            continue;
+        const auto twin = std::ranges::find_if(open, [&](const Incident &stored) {
+            return stored.isRoot() && isAlike(stored) &&
+                   std::ranges::count(this->open(), stored.id, &Incident::id) == 0;
+        });
+        if (twin != open.end()) {
+            renumber(own, twin->id);
+            incident.openedAt = std::min(incident.openedAt, twin->openedAt);
+        } else if (namesake != open.end() || (incident.id >= nextId && incident.id < FirstProvisionalId)) {
+            renumber(own, m_nextProvisionalId++);
         }
     }
+}
+
+std::vector<Incident> IncidentTracker::dropClosed(const std::vector<Incident> &open)
+{
+    std::vector<Incident> closed;
+    m_tracks.remove_if([&](const IncidentTrack &own) {
+        const qint64 id = own.incident.id;
+        if (id == 0 || id >= m_nextId || !own.incident.isOpen() || own.isBorrowed ||
+            std::ranges::count(open, id, &Incident::id) > 0)
+            return false;
+        closed.push_back(own.incident);
+        return true;
+    });
+    return closed;
 }
 
 const IncidentTrack &IncidentTracker::continuationOf(const Incident &told)
@@ -254,7 +303,7 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
                                 [&state](const Finding &each) { return hasLasted(state, each.code, each.since); });
         if (!isSure || std::abs(m_watchedAt - announced) < 2 * state.file->interval.count())
             return;
-        incident.id = m_nextId++;
+        incident.id = m_isFollowing ? m_nextProvisionalId++ : m_nextId++;
         incident.openedAt =
             incident.openedAt.addMSecs(std::max<qint64>(0, announced - incident.openedAt.toMSecsSinceEpoch()));
         incident.course.front().at = incident.openedAt;
@@ -336,7 +385,7 @@ void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
     } else if (now.severity > before.severity ||
                (isOutageNow(now) && !isOutageNow(before) && !now.isFlapping && !before.lastSeenAt.isValid()) ||
                (worstLevelOf(now) == UserImpact::Level::Outage && worstLevelOf(before) < UserImpact::Level::Outage)) {
-        now.acknowledgement.reset(); // it was for less
+        now.outgrowAcknowledgement(); // it was for less
         note(ChangeKind::Worsened);
     } else if (now.isFlapping != before.isFlapping) {
         note(now.isFlapping ? ChangeKind::FlappingBegan : ChangeKind::FlappingEnded);

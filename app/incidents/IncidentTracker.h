@@ -19,8 +19,12 @@ public:
     void restore(std::vector<Incident> open, qint64 nextId, const UptimeSpan &last = {});
     /// Makes these the only open incidents. A problem that lasts without one begins anew.
     void replace(std::vector<Incident> open, qint64 nextId);
-    /// Takes ids and acknowledgements from another watch that stores the same incidents.
+    /// While another watch stores the incidents, it numbers them. New ones have a provisional id until align().
+    void setFollowing(bool isFollowing);
+    /// Takes ids and starts from that watch.
     void align(const std::vector<Incident> &open, qint64 nextId);
+    /// Before going on from that watch: drops those that it has closed, and returns them.
+    std::vector<Incident> dropClosed(const std::vector<Incident> &open);
     /// The same for two watches' incidents of one fault.
     static QString identityOf(const Incident &incident);
 
@@ -53,9 +57,12 @@ public:
     qint64 nextId() const { return m_nextId; }
 
 private:
+    static constexpr qint64 FirstProvisionalId = 1'000'000;
+
     template <class Fits>
     IncidentTrack *findOpen(Fits fits);
     IncidentTrack *twinOf(const Incident &other);
+    void renumber(IncidentTrack &track, qint64 id);
     void followTime(const ClusterState &state, bool isUnbroken);
     void match(const ClusterState &state, const Diagnosis &diagnosis);
     IncidentTrack *trackFor(const ClusterState &state, const Problem &problem, const QSet<QString> &kin);
@@ -73,8 +80,8 @@ private:
     std::tuple<qint64, State, std::size_t, bool> m_look;
     QDateTime m_startedAt;
     qint64 m_recalledAt = 0, m_watchedAt = 0, m_downtimeAt = 0, m_staleUntil = 0;
-    qint64 m_nextId = 1;
-    bool m_isStored = false, m_leavesSilence = false;
+    qint64 m_nextId = 1, m_nextProvisionalId = FirstProvisionalId;
+    bool m_isStored = false, m_leavesSilence = false, m_isFollowing = false;
 };
 
 } // namespace rollcall

@@ -118,9 +118,28 @@ bool Notifier::isWorthTelling(const Incident &incident, const QDateTime &now)
     return isBad && incident.isRoot() && !incident.isInMaintenance && !incident.isAcknowledged(now);
 }
 
+/// Beside a service, an incident gets its final id only once the service has stored it.
+void Notifier::followId(ClusterKey key, Cluster &cluster, const Incident &incident)
+{
+    const auto known = std::ranges::find(cluster.known, incident.key, [](const auto &each) { return each.second.key; });
+    if (incident.key.isEmpty() || known == cluster.known.end() || known->first == incident.id)
+        return;
+    const qint64 former = known->first;
+    const auto rename = [&](std::set<qint64> &ids) { return ids.erase(former) > 0 && ids.insert(incident.id).second; };
+    (cluster.known[incident.id] = known->second).id = incident.id;
+    cluster.known.erase(known);
+    for (std::set<qint64> *ids : {&cluster.pending, &cluster.flapping, &cluster.held})
+        rename(*ids);
+    for (Batch &batch : cluster.batches) {
+        if (rename(batch.lasting))
+            updateBatch(key, cluster, batch);
+    }
+}
+
 void Notifier::takeChange(ClusterKey key, Cluster &cluster, const IncidentChange &change)
 {
     const Incident &incident = change.incident;
+    followId(key, cluster, incident);
     if (!incident.isOpen() || change.isUnverified || change.kind == IncidentChange::Kind::Closed)
         takeClosed(key, cluster, change);
     else

@@ -87,6 +87,7 @@ private:
     };
 
     void takeChange(ClusterKey key, Cluster &cluster, const IncidentChange &change);
+    void followId(ClusterKey key, Cluster &cluster, const Incident &incident);
     void takeOpen(ClusterKey key, Cluster &cluster, const Incident &incident);
     void takeClosed(ClusterKey key, Cluster &cluster, const IncidentChange &change);
     /// Stops tracking an incident that should no longer be announced although it continues.

@@ -31,7 +31,7 @@ public:
         Content content;
         if (!m_file.database())
             return content;
-        m_isLoaded = true;
+        content.isFirst = !std::exchange(m_isLoaded, true);
         content.open = select(u"SELECT content FROM incident WHERE closed IS NULL ORDER BY id"_s, incidentFrom);
         content.nextId = storedNextId();
         content.maintenance = storedMaintenance();

@@ -25,7 +25,8 @@ public:
         std::vector<Incident> open;
         qint64 nextId = 1;
         std::vector<MaintenanceWindow> maintenance;
-        UptimeSpan last; ///< the newest watched time
+        UptimeSpan last;      ///< the newest watched time
+        bool isFirst = false; ///< the file could not be read before
     };
 
     explicit IncidentStore(QString path, QObject *parent = nullptr);

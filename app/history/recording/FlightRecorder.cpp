@@ -59,7 +59,7 @@ public:
         if (!isWritten && m_file.trouble() != StoreTrouble::Locked)
             std::ranges::move(items, std::back_inserter(m_backlog));
         trimBacklog();
-        if (std::exchange(m_saidChanges, m_file.changesWritten()) != m_file.changesWritten())
+        if (const qint64 mark = m_file.changeMark(); std::exchange(m_saidChanges, mark) != mark)
             m_link.post([owner = m_owner] { Q_EMIT owner->changed(); });
     }
 

@@ -116,6 +116,10 @@ RecordingFile::~RecordingFile() = default;
 
 bool RecordingFile::open()
 {
+    if (m_database && m_database->hasLostLock()) {
+        m_trouble = StoreTrouble::Locked;
+        reopen(m_mode);
+    }
     const bool isHopeless = m_newest < m_retryAt;
     if (m_database && (m_database->canWrite() || isHopeless))
         return true;
@@ -152,7 +156,7 @@ void RecordingFile::begin(const QString &setAsideAs)
 
 void RecordingFile::close()
 {
-    if (m_database && m_database->canWrite()) {
+    if (m_database && m_database->canWrite() && !m_database->hasLostLock()) {
         // Leaves a single file, which can be read on another machine or from a read-only medium. SQLite refuses while
         // another process is reading; then the log stays and belongs to the file.
         QSqlQuery query(m_database->connection());
@@ -168,6 +172,7 @@ void RecordingFile::reopen(Database::Mode mode)
     m_database.reset();
     m_retryAt = 0;
     m_hasTakenOver = true;
+    forgetBases(); // the other copy may delete them
     m_session = 0;
     m_outline.clear();
     open();
@@ -225,7 +230,7 @@ bool RecordingFile::write(const std::vector<RecordedItem> &items)
             break;
     }
     m_prepared.clear();
-    isDone = isDone && prune() && run(query, u"COMMIT"_s);
+    isDone = isDone && prune() && !m_database->hasLostLock() && run(query, u"COMMIT"_s);
     if (isDone) {
         m_trouble = StoreTrouble::None;
         m_detail.clear();

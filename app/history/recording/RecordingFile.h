@@ -94,8 +94,8 @@ public:
     const QString &detail() const { return m_detail; }
     /// What happened to an earlier file, in English; empty if nothing.
     const QString &note() const { return m_note; }
-    /// Number of state changes written by this object.
-    qint64 changesWritten() const { return m_changesWritten; }
+    /// Differs whenever a state change was written, also by another copy of the program.
+    qint64 changeMark();
 
 private:
     bool open();

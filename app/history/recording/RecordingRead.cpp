@@ -32,6 +32,14 @@ State stateOf(const QString &name)
 
 } // namespace
 
+qint64 RecordingFile::changeMark()
+{
+    if (!m_database || m_database->canWrite())
+        return m_changesWritten;
+    QSqlQuery query(m_database->connection());
+    return query.exec(u"SELECT max(id) FROM change"_s) && query.next() ? -query.value(0).toLongLong() : 0;
+}
+
 RecordedSpan RecordingFile::span()
 {
     if (!open())

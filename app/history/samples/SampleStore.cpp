@@ -71,6 +71,11 @@ public:
 
     void flush(qint64 now)
     {
+        if (m_file && m_file->database().hasLostLock()) {
+            m_waiting.clear();
+            m_events.clear();
+            open();
+        }
         if (m_status.trouble != StoreTrouble::None) {
             // If the clock was set back, do not wait longer than one interval.
             if (now < m_retryAt && m_retryAt - now <= RetryMs)
@@ -81,6 +86,8 @@ public:
                 return;
             if (!m_file || !m_file->database().canWrite()) {
                 open();
+                if (m_status.trouble == StoreTrouble::Locked) // by what the writer has added
+                    m_link.post([store = m_store] { Q_EMIT store->grown(); });
                 if (m_status.trouble != StoreTrouble::None)
                     return;
             }

@@ -89,7 +89,7 @@ bool SampleTables::begin()
 
 bool SampleTables::finish(bool isGood)
 {
-    if (isGood && run("COMMIT")) {
+    if (isGood && !m_database->hasLostLock() && run("COMMIT")) {
         ++m_commits;
         return true;
     }

@@ -244,6 +244,7 @@ protected:
                 continue;
             state.startedAt = copy->startedAt;
             copy->history.published(std::make_shared<const ClusterState>(state));
+            copy->handover.setPaused(false);
             // The stores keep pace with the clock.
             incidents(*copy);
             changes(*copy);
@@ -274,41 +275,82 @@ protected:
 
 TEST_F(SharedHistory, PassesBetweenServiceAndWindowAndLosesNothing)
 {
-    service = std::make_unique<Copy>(*this, u"h"_s, Role::Service);
-    pass(true);
     window = std::make_unique<Copy>(*this, u"h"_s, Role::Window);
-    EXPECT_FALSE(window->history.isWriter());
-    EXPECT_EQ(window->history.troubles(), QStringList());
-    window->history.acknowledge(1, {u"me"_s, u"known"_s, clock.utc(), {}});
-    ASSERT_TRUE(
-        comesTo([&] { return window->history.isWriter() && service->history.openIncidents().at(0).acknowledgement; }));
-    EXPECT_EQ(service->history.troubles() + window->history.troubles(), QStringList());
-    window->startedAt = clock.utc();
-    const QDateTime since = std::exchange(downSince, {});
-    service->isAsleep = true;
-    tick(1s); // only the window's watch has yet to confirm it
-    service->isAsleep = false;
-    downSince = since;
-    tick(1s);
-    EXPECT_EQ(window->history.openIncidents().at(0).times, 1);
-    pass(false);
-
-    window->handover.setPaused(window->isAsleep = true);
-    ASSERT_TRUE(comesTo([&] { return service->history.isWriter(); }));
     pass(true);
+    service = std::make_unique<Copy>(*this, u"h"_s, Role::Service);
+    ASSERT_TRUE(comesTo([&] { return service->history.isWriter() && !window->history.isWriter(); }));
+    window->history.acknowledge(1, {u"me"_s, u"known"_s, clock.utc(), {}});
     window->history.setMaintenance({{u"w"_s, u"upgrade"_s, {}, clock.utc().addDays(1), clock.utc().addDays(2)}});
-    ASSERT_TRUE(comesTo([&] { return service->history.isWriter() && service->history.maintenance().size() == 1; }));
-    window->handover.setPaused(window->isAsleep = false);
-    ASSERT_TRUE(comesTo([&] { return window->history.isWriter(); }));
-    EXPECT_EQ(window->history.openIncidents().at(0).id, 2);
+    pass(true);
+    EXPECT_EQ(service->history.troubles() + window->history.troubles(), QStringList());
+    window->handover.setPaused(window->isAsleep = true);
+    pass(true);
+    window->isAsleep = false;
+    EXPECT_TRUE(window->history.openIncidents().at(0).acknowledgement);
 
-    window.reset();
-    ASSERT_TRUE(comesTo([&] { return service->history.isWriter(); }));
+    service.reset();
+    ASSERT_TRUE(comesTo([&] { return window->history.isWriter(); }));
     pass(false);
-    const std::vector<Incident> all = incidents(*service);
-    ASSERT_EQ(all.size(), 2U);
+    const std::vector<Incident> all = incidents(*window);
+    ASSERT_EQ(all.size(), 1U);
     EXPECT_FALSE(all[0].isOpen());
-    EXPECT_TRUE(all[1].acknowledgement);
+    EXPECT_TRUE(all[0].acknowledgement);
+    EXPECT_EQ(storedhistory::maintenance(window->history.folder()).value().size(), 1U);
+}
+
+TEST_F(SharedHistory, AFollowingWindowAnnouncesIncidentsAndLeavesNoGapInTheirNumbers)
+{
+    std::vector<qint64> closed;
+    int opened = 0, grown = 0, changed = 0;
+    service = std::make_unique<Copy>(*this, u"h"_s, Role::Service);
+    pass(false);
+    window = std::make_unique<Copy>(*this, u"h"_s, Role::Window);
+    pass(false);
+    const QObject listener;
+    QObject::connect(&window->history, &ClusterHistory::incidentsChanged, &listener,
+                     [&](const std::vector<IncidentChange> &told) {
+                         for (const IncidentChange &each : told) {
+                             opened += each.kind == IncidentChange::Kind::Opened ? 1 : 0;
+                             if (each.kind == IncidentChange::Kind::Closed)
+                                 closed.push_back(each.incident.id);
+                         }
+                     });
+    QObject::connect(&window->history.series(), &SeriesSource::grown, &listener, [&] { ++grown; });
+    QObject::connect(&window->history.recorder(), &FlightRecorder::changed, &listener, [&] { ++changed; });
+    pass(true);
+    ASSERT_TRUE(comesTo([&] { return window->history.openIncidents().at(0).id == 1; }));
+    EXPECT_GT(grown, 0);
+    EXPECT_GT(changed, 0);
+
+    window->isAsleep = true; // and the service closes it meanwhile
+    pass(false);
+    service.reset();
+    ASSERT_TRUE(comesTo([&] { return window->history.isWriter(); }));
+    window->isAsleep = false;
+    for (const bool isDown : {false, true, false})
+        pass(isDown);
+    EXPECT_EQ(opened, 2);
+    EXPECT_EQ(closed, (std::vector<qint64>{1, 2}));
+    EXPECT_EQ(incidents(*window).size(), 2U);
+}
+
+TEST_F(SharedHistory, AWindowCanAcknowledgeWhatOnlyTheServiceSees)
+{
+    service = std::make_unique<Copy>(*this, u"h"_s, Role::Service);
+    window = std::make_unique<Copy>(*this, u"h"_s, Role::Window);
+    pass(false);
+    window->isAsleep = true;
+    pass(true);
+    bool isTold = false;
+    const QObject listener;
+    QObject::connect(&window->history, &ClusterHistory::incidentsChanged, &listener,
+                     [&](const std::vector<IncidentChange> &told) {
+                         isTold |= !told.empty() && told[0].kind == IncidentChange::Kind::Acknowledged;
+                     });
+    EXPECT_TRUE(comesTo([&] {
+        window->history.acknowledge(1, {u"me"_s, u"known"_s, clock.utc(), {}});
+        return isTold;
+    }));
 }
 
 TEST_F(SharedHistory, FillsASleepOnceAndAnnouncesNothing)

@@ -107,6 +107,19 @@ TEST_F(NotifierTest, WhatBeginsTogetherIsOneNoticeWithTheVerdict)
     EXPECT_EQ(notice.group, u"0/1"_s);
 }
 
+TEST_F(NotifierTest, AnIncidentThatGetsAnotherIdKeepsItsNotice)
+{
+    Incident down = incident(1);
+    down.key = u"k"_s;
+    take(Kind::Opened, down);
+    clock.advance(3s);
+    down.id = 2;
+    take(Kind::Changed, down);
+    clock.advance(3s);
+    EXPECT_EQ(sink.shown.back().group, sink.shown.front().group);
+    EXPECT_EQ(sink.shown.back().incidents, QList<qint64>{2});
+}
+
 TEST_F(NotifierTest, ASingleCauseThatTheTitleSaysIsNotSaidAgain)
 {
     ClusterFile file;
