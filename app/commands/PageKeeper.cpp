@@ -46,17 +46,20 @@ void PageKeeper::take(const ClusterStatePtr &state, const IncidentTracker &track
             m_incidents.try_emplace(track.incident.key, track.incident);
     }
     const std::optional<UptimeSpan> before = std::exchange(m_present, tracker.present());
-    if (!m_timer->isActive() || before.has_value() != m_present.has_value() ||
-        (before && m_present && before->level != m_present->level))
+    const bool hasNewPlans = std::exchange(m_maintenance, tracker.maintenance()) != tracker.maintenance();
+    if (hasNewPlans || !m_timer->isActive() || before.has_value() != m_present.has_value() ||
+        (before && m_present && (before->level != m_present->level || before->isPlanned != m_present->isPlanned)))
         write();
 }
 
 void PageKeeper::write()
 {
     m_timer->startAt(m_clock.now() + std::clamp(m_state->file->interval, Milliseconds(1000), Milliseconds(15'000)));
-    if (m_writing.isRunning())
+    m_isOutdated = m_writing.isRunning();
+    if (m_isOutdated)
         return;
     StatusPage page{m_state, m_present, {}, m_clock.utc().toMSecsSinceEpoch(), QTimeZone::systemTimeZone()};
+    page.maintenance = m_maintenance;
     for (const auto &[start, span] : m_spans)
         page.uptime.push_back(span);
     for (const auto &[key, incident] : m_incidents)
@@ -68,12 +71,17 @@ void PageKeeper::write()
                 if (const Result<void> read = page.addHistory(history); !read)
                     trouble = u"the status page lacks the stored history: "_s + read.error().message;
             }
+            const bool isNew = !QFileInfo::exists(path);
             const Result<void> saved = saveFile(path, page.html());
+            if (saved && isNew) // for a web server, whatever the umask
+                QFile::setPermissions(path, QFile::permissions(path) | QFile::ReadGroup | QFile::ReadOther);
             return saved ? trouble : u"cannot write %1: %2"_s.arg(path, saved.error().message);
         },
         [this](QString &&trouble) {
             if (std::exchange(m_trouble, trouble) != trouble && !trouble.isEmpty())
                 m_complain(trouble);
+            if (m_isOutdated)
+                write();
         });
 }
 

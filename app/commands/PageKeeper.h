@@ -5,6 +5,7 @@
 #include "base/Result.h"
 #include "health/state/ClusterState.h"
 #include "incidents/Incident.h"
+#include "incidents/Maintenance.h"
 #include "platform/Job.h"
 
 #include <functional>
@@ -35,7 +36,9 @@ private:
     QString m_trouble;
     ClusterStatePtr m_state;
     std::optional<UptimeSpan> m_present;
-    // What this watch saw, in case that no history has it.
+    std::vector<MaintenanceWindow> m_maintenance;
+    bool m_isOutdated = false;               ///< there was news during the writing
+                                             // What this watch saw, in case that no history has it.
     std::map<qint64, UptimeSpan> m_spans;    ///< by start
     std::map<QString, Incident> m_incidents; ///< by key
     std::unique_ptr<Timer> m_timer;

@@ -44,10 +44,15 @@ QString listOfCases(const IncidentSource &source, bool isJson)
     for (const IncidentCase &each : source.cases()) {
         const QJsonObject json = caseJson(each);
         all.append(json);
+        // An incident that turned out to be an effect leaves a gap in the numbers.
+        QStringList merged;
+        for (const Incident &effect : each.effects)
+            merged += QString::number(effect.id);
+        const QString rest = merged.isEmpty() ? QString() : u" (includes %1)"_s.arg(merged.join(u", "));
         text += u"%1  %2  %3  %4\n"_s.arg(each.incident.id, 4)
                     .arg(each.begin().toUTC().toString(Qt::ISODate))
                     .arg(severityName(each.severity()), -8)
-                    .arg(json[u"title"].toString());
+                    .arg(QString(json[u"title"].toString() + rest));
     }
     if (isJson)
         return QString::fromUtf8(QJsonDocument(QJsonObject{{u"schema"_s, 1}, {u"incidents"_s, all}}).toJson());

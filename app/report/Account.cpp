@@ -10,6 +10,7 @@
 #include "redaction/Redaction.h"
 #include "report/IncidentWording.h"
 #include "report/period/Availability.h"
+#include <QJsonArray>
 #include <span>
 
 using namespace Qt::StringLiterals;
@@ -54,6 +55,8 @@ public:
                         .isOngoing = m_case.isOngoing(),
                         .length =
                             bounded(PeriodStyle{m_wording}.length(std::max<qint64>(1, 1000 * watchedSeconds(m_case))))};
+        for (const ChangeLine &note : notes())
+            made.notes += note.text;
         const QStringList losses = incidentLosses(m_case, m_wording);
         if (losses.isEmpty())
             return made; // any failures of that time had another cause
@@ -79,6 +82,19 @@ public:
     }
 
 private:
+    std::vector<ChangeLine> notes() const
+    {
+        std::vector<ChangeLine> lines;
+        for (const Incident *each : m_case.all()) {
+            for (const Acknowledgement &known : each->acknowledgements())
+                lines.push_back(
+                    {known.at, m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Acknowledged by {name}: “{reason}”")},
+                                             {{"name", Wording::plain(known.by, 60)},
+                                              {"reason", Wording::plain(known.reason, 400)}})});
+        }
+        return lines;
+    }
+
     QString bounded(const QString &length, bool isWhole = true) const
     {
         if (!m_case.unwatched.empty() && watchedSeconds(m_case) == 0)
@@ -178,11 +194,7 @@ private:
         if (lastUntold.isValid())
             addLine(lastUntold, QT_TRANSLATE_NOOP("Wording", "Further findings with this cause: {count}"),
                     {{"count", m_phrases.figure(double(all.size() - told.size()))}});
-        for (const Incident *each : all) {
-            if (const auto &known = each->acknowledgement)
-                addLine(known->at, QT_TRANSLATE_NOOP("Wording", "Acknowledged by {name}: “{reason}”"),
-                        {{"name", Wording::plain(known->by, 60)}, {"reason", Wording::plain(known->reason, 400)}});
-        }
+        std::ranges::move(notes(), std::back_inserter(m_account.timeline));
     }
 
     void addEvents()
@@ -277,7 +289,12 @@ QJsonObject accountJson(const AccountRow &row)
 
 QJsonObject caseJson(const IncidentCase &of)
 {
-    QJsonObject json = accountJson(accountRowOf(of));
+    const AccountRow row = accountRowOf(of);
+    QJsonObject json = accountJson(row);
+    QJsonArray notes;
+    std::ranges::transform(row.notes, std::back_inserter(notes), withoutSecrets);
+    json[u"notes"] = notes;
+    json[u"inMaintenance"] = of.incident.isInMaintenance;
     json[u"id"] = of.incident.id;
     json[u"headline"] = withoutSecrets(of.headline());
     json[u"severity"] = severityName(of.severity());

@@ -23,7 +23,9 @@ struct AccountRow
     bool isOngoing = false;
     std::optional<qint64> failedRequests = {}; ///< of users, in all; absent: not counted
     QJsonObject json = {};                     ///< for scripts, in English and without secrets
-    QString length = {}; ///< `6 min`, or `at least 6 min`: time that was not watched does not count
+    QString length = {};    ///< `6 min`, or `at least 6 min`: time that was not watched does not count
+    QStringList notes = {}; ///< its acknowledgements
+    bool isPlanned = false; ///< in a period: an incident that began in maintenance, and did not outlast it
 
     bool operator==(const AccountRow &) const = default;
 };

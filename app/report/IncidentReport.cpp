@@ -241,11 +241,11 @@ private:
     {
         std::vector<ReportWriter::Row> rows;
         const auto add = [&rows](const Incident &incident) {
-            if (const auto &known = incident.acknowledgement)
-                rows.push_back({{reportTime(known->at), u"time"_s},
-                                {known->by},
-                                {known->reason},
-                                {known->until.isValid() ? reportTime(known->until) : u"its end"_s, u"time"_s}});
+            for (const Acknowledgement &known : incident.acknowledgements())
+                rows.push_back({{reportTime(known.at), u"time"_s},
+                                {known.by},
+                                {known.reason},
+                                {known.until.isValid() ? reportTime(known.until) : u"its end"_s, u"time"_s}});
         };
         add(m_incident);
         std::ranges::for_each(m_case.effects, add);

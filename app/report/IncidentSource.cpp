@@ -30,6 +30,24 @@ ClusterStatePtr stateDuring(const IncidentCase &of, const QString &recording)
     return state && !state->isFirstSweep && state->utc >= incident.openedAt ? state : nullptr;
 }
 
+std::vector<MaintenanceWindow> lastOccurrences(const std::vector<MaintenanceWindow> &windows, qint64 from, qint64 to)
+{
+    std::vector<MaintenanceWindow> found;
+    const QDateTime end = QDateTime::fromMSecsSinceEpoch(to, Utc);
+    for (const MaintenanceWindow &window : windows) {
+        std::optional<MaintenanceWindow> last;
+        for (auto next = window.next(QDateTime::fromMSecsSinceEpoch(from, Utc)); next && next->first <= end;
+             next = window.next(next->second)) {
+            last = window;
+            std::tie(last->from, last->to) = *next;
+        }
+        if (last)
+            found.push_back(*last);
+    }
+    std::ranges::stable_sort(found, std::greater(), &MaintenanceWindow::from);
+    return found;
+}
+
 } // namespace
 
 Result<IncidentSource> IncidentSource::ofRecording(const QString &path, bool maySkim, const std::function<bool()> &stop)
@@ -190,9 +208,19 @@ PeriodInput IncidentSource::period(qint64 from, qint64 to, const Wording &wordin
     const auto add = [&](const auto &each) {
         input.rows.emplace_back(accountRowOf(each, wording)).json = caseJson(each);
     };
+    std::vector<MaintenanceWindow> windows;
+    if (!m_isRecording && !m_path.isEmpty()) {
+        if (auto stored = storedhistory::maintenance(m_path))
+            windows = std::move(stored).value();
+    }
+    input.maintenance = lastOccurrences(windows, from, to);
     for (const IncidentCase &each : m_cases) {
-        if (each.begin().toMSecsSinceEpoch() <= to && each.end().toMSecsSinceEpoch() >= from)
-            add(each);
+        if (each.begin().toMSecsSinceEpoch() > to || each.end().toMSecsSinceEpoch() < from)
+            continue;
+        add(each);
+        input.rows.back().isPlanned =
+            each.incident.isInMaintenance &&
+            isMaintained(windows, each.incident.targets, each.incident.first ? each.incident.first->at : each.begin());
     }
     std::ranges::for_each(procedures(from, to), add);
     std::ranges::stable_sort(input.rows, std::greater(), &AccountRow::begin);

@@ -46,7 +46,12 @@ void SummaryView::setPeriod(const PeriodInput &period)
     showFigures(summary);
     showStrips(summary);
     showLoad(summary);
-    m_caveats->setTextOrHide(summary.caveats.join(u'\n'));
+    QStringList lines = summary.maintenance;
+    for (const AccountRow &row : period.rows) {
+        for (const QString &note : row.notes)
+            lines += row.title + u" · "_s + note;
+    }
+    m_caveats->setTextOrHide((lines + summary.caveats).join(u'\n'));
 }
 
 void SummaryView::showFigures(const PeriodSummary &summary)

@@ -52,7 +52,7 @@ QString IncidentsModel::standing(const IncidentCase &of, const QDateTime &now)
                     ? tr("acknowledged until %1: %2").arg(words::moment(known.until, now.toLocalTime().date()), reason)
                     : tr("acknowledged: %1").arg(reason));
     }
-    if (incident.isOpen() && incident.isInMaintenance)
+    if (incident.isInMaintenance)
         parts << tr("in maintenance");
     if (!incident.obstacle.isEmpty())
         parts << tr("no longer checked");

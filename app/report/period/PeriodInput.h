@@ -3,6 +3,7 @@
 #pragma once
 
 #include "history/samples/Series.h"
+#include "incidents/Maintenance.h"
 #include "incidents/UptimeSpan.h"
 #include "report/AccountRow.h"
 
@@ -18,6 +19,7 @@ struct PeriodInput
     std::vector<AccountRow> rows = {};   ///< those that overlap it, newest first
     SeriesAnswer load = {};              ///< the series that isLoad() names, at least hour by hour, and the events
     QString damage = {};                 ///< why a part could not be read, in English
+    std::vector<MaintenanceWindow> maintenance = {}; ///< those that overlap it, each as it last occurred
 
     static bool isLoad(const QString &metric)
     {

@@ -25,7 +25,9 @@ ReportWriter::Row periodRow(const AccountRow &row)
     if (row.isOngoing)
         when += u"not over"_s;
     if (row.incident != 0)
-        when += severityName(row.severity);
+        when += row.isPlanned ? u"in maintenance"_s : severityName(row.severity);
+    else
+        when += u"guided procedure"_s;
     QStringList what{row.title + u'.'};
     // A title may begin with the first clause of the impact.
     if (!row.title.startsWith(row.impact.section(u';', 0, 0).remove(u'.')))
@@ -35,6 +37,7 @@ ReportWriter::Row periodRow(const AccountRow &row)
     if (row.failedRequests > 0)
         what +=
             u"Failed requests counted: %1."_s.arg(QLocale(QLocale::English).toString(row.failedRequests.value_or(0)));
+    what += row.notes;
     return {{when.join(u" · "_s), u"label"_s}, {what.join(u' ').simplified()}};
 }
 
@@ -49,18 +52,20 @@ QByteArray writePeriod(const PeriodInput &period, ReportWriter &&out)
               period.cluster + u", "_s + summary.title);
     out.figures(summary.figures);
     std::vector<ReportWriter::Row> incidents;
-    std::vector<ReportWriter::Row> procedures;
+    std::vector<ReportWriter::Row> planned;
     for (const AccountRow &row : period.rows)
-        (row.incident != 0 ? incidents : procedures).push_back(periodRow(row));
+        (row.incident != 0 && !row.isPlanned ? incidents : planned).push_back(periodRow(row));
     out.heading(u"What users could do"_s);
     out.strips(summary.availability.strips(style));
     out.heading(u"Incidents"_s);
     out.table({u"When"_s, u"What happened"_s}, incidents);
     if (incidents.empty())
-        out.paragraph({u"None was seen in the time watched."_s});
-    if (!procedures.empty())
-        out.heading(u"Guided procedures"_s);
-    out.table({u"When"_s, u"What was done"_s}, procedures);
+        out.paragraph({planned.empty() ? u"None was seen in the time watched."_s
+                                       : u"None was seen in the time watched, apart from planned work."_s});
+    if (!planned.empty() || !summary.maintenance.isEmpty())
+        out.heading(u"Planned work"_s);
+    out.list(summary.maintenance);
+    out.table({u"When"_s, u"What happened"_s}, planned);
     QStringList changes;
     for (const ChangeLine &change : latestChanges(period, style.wording))
         changes.prepend(style.time(change.at.toMSecsSinceEpoch()) + u" · "_s + change.text);
@@ -124,6 +129,12 @@ QJsonObject periodJson(const PeriodInput &period)
     QJsonArray procedures;
     for (const AccountRow &row : period.rows)
         (row.incident != 0 ? incidents : procedures) += row.json;
+    const Redaction redaction;
+    QJsonArray maintenance;
+    for (MaintenanceWindow window : period.maintenance) {
+        window.reason = redaction.text(window.reason);
+        maintenance += toJson(window);
+    }
     QJsonObject json = tallyJson(availability.total());
     json[u"schema"] = 1;
     json[u"from"] = QDateTime::fromMSecsSinceEpoch(period.from).toUTC().toString(Qt::ISODateWithMs);
@@ -134,6 +145,7 @@ QJsonObject periodJson(const PeriodInput &period)
     json[u"activities"] = activities;
     json[u"incidents"] = incidents;
     json[u"procedures"] = procedures;
+    json[u"maintenance"] = maintenance;
     return json;
 }
 

@@ -57,6 +57,25 @@ QStringList periodCaveats(const PeriodInput &period, const Availability &availab
     return lines;
 }
 
+QString maintenanceLine(const MaintenanceWindow &window, qint64 end, const PeriodStyle &style)
+{
+    const Phrases phrases(style.wording.language(), nullptr);
+    const qint64 to = window.to.toMSecsSinceEpoch();
+    QStringList parts{
+        phrases.say({to > end ? QT_TRANSLATE_NOOP("Wording", "Maintenance since {first}, running until {last}")
+                              : QT_TRANSLATE_NOOP("Wording", "Maintenance from {first} to {last}")},
+                    {{"first", style.time(window.from.toMSecsSinceEpoch())}, {"last", style.time(to)}})};
+    if (window.repeat != MaintenanceWindow::Repeat::Once)
+        parts += phrases.text({window.repeat == MaintenanceWindow::Repeat::Daily
+                                   ? QT_TRANSLATE_NOOP("Wording", "repeats daily")
+                                   : QT_TRANSLATE_NOOP("Wording", "repeats weekly")});
+    for (const QString &text : {window.targets.join(u", "), window.reason, window.by}) {
+        if (!text.isEmpty())
+            parts += Wording::plain(text, 400);
+    }
+    return parts.join(u" · ");
+}
+
 } // namespace
 
 PeriodSummary::PeriodSummary(const PeriodInput &period, const PeriodStyle &style)
@@ -67,6 +86,8 @@ PeriodSummary::PeriodSummary(const PeriodInput &period, const PeriodStyle &style
     if (!period.damage.isEmpty())
         caveats.prepend(phrases.text({QT_TRANSLATE_NOOP(
             "Wording", "Some of the stored data cannot be read, so this summary may be incomplete.")}));
+    for (const MaintenanceWindow &window : period.maintenance)
+        maintenance += maintenanceLine(window, period.to, style);
     const auto end = [&](qint64 at) {
         if (availability.barLength > DayMs)
             return QDateTime::fromMSecsSinceEpoch(at, style.zone).date().toString(Qt::ISODate);

@@ -17,8 +17,9 @@ struct PeriodSummary
     Availability availability;
     QString title;
     std::vector<ReportWriter::Figure> figures;
-    QStringList caveats; ///< what the figures do not cover, as sentences
-    LineChart load;      ///< one line, which may be empty
+    QStringList caveats;     ///< what the figures do not cover, as sentences
+    QStringList maintenance; ///< one line for each window
+    LineChart load;          ///< one line, which may be empty
 };
 
 /// Up to ten, oldest first. What happened during a procedure is left to its account.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/period/StatusPage.h"
 
+#include "base/Utc.h"
 #include "diagnosis/ProblemFaults.h"
 #include "diagnosis/UserImpact.h"
 #include "document/HtmlWriter.h"
@@ -72,7 +73,8 @@ ReportWriter::Cell activityWord(const StatusPage &page, const std::vector<Activi
                                 const Activity *activity)
 {
     if (page.present && page.present->failing.contains(activity->id))
-        return {u"failing"_s, u"critical"_s};
+        return page.present->isPlanned ? ReportWriter::Cell{u"in maintenance"_s, u"info"_s}
+                                       : ReportWriter::Cell{u"failing"_s, u"critical"_s};
     if (page.present && page.present->slow.contains(activity->id))
         return {u"slow"_s, u"warning"_s};
     const auto state = std::ranges::find(states, activity, &ActivityState::type);
@@ -101,19 +103,23 @@ struct FeltIncident
 std::vector<FeltIncident> feltIncidents(const StatusPage &page, const std::vector<UptimeSpan> &spans)
 {
     std::vector<FeltIncident> all;
+    std::vector<UptimeSpan> planned;
+    for (const UptimeSpan &span : spans) {
+        if (span.isPlanned)
+            planned.push_back({.from = span.from, .to = span.to, .isPlanned = true});
+    }
     for (const Incident &incident : page.incidents) {
+        // What came before a window, or overran it, is listed by itself.
+        const std::size_t first = all.size();
         const std::vector<UptimeSpan> felt = incident.felt();
-        if (felt.empty())
-            continue;
-        FeltIncident &each = all.emplace_back(FeltIncident{
-            felt.front(), 0, 0, !incident.isOngoing() || std::ranges::none_of(incident.harms, &Harm::isOpen)});
-        std::ranges::for_each(felt, std::bind_front(&FeltIncident::add, &each));
-        each.span.isPlanned =
-            std::ranges::all_of(spans,
-                                [&each](const UptimeSpan &span) {
-                                    return span.isPlanned || span.to <= each.span.from || span.from >= each.span.to;
-                                }) &&
-            incident.isInMaintenance;
+        const std::vector<UptimeSpan> pieces = spansWithin(felt, 0, LatestUtc, planned);
+        for (const UptimeSpan &piece : pieces.empty() ? felt : pieces) {
+            if (all.size() == first || piece.isPlanned != all.back().span.isPlanned)
+                all.push_back({piece});
+            all.back().add(piece);
+        }
+        if (all.size() > first)
+            all.back().isOver = !incident.isOngoing() || std::ranges::none_of(incident.harms, &Harm::isOpen);
     }
     const std::size_t known = all.size();
     for (const UptimeSpan &span : spans) {
@@ -145,6 +151,25 @@ void writeFeltIncidents(const std::vector<FeltIncident> &incidents, const Period
             length += u", with an outage of "_s + style.length(each.outage);
         out.beginCard(harmWord(each.span), {{style.time(each.span.from)}, {length}});
         out.paragraph({harmedActivities(each.span, each.isOver)});
+        out.endCard();
+    }
+}
+
+/// Those of the windows that are running, or begin within a day.
+void writeNotices(const StatusPage &page, const PeriodStyle &style, HtmlWriter &out)
+{
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(page.now, page.zone);
+    std::multimap<std::pair<QDateTime, QDateTime>, QString> notices;
+    for (const MaintenanceWindow &window : page.maintenance) {
+        if (const auto next = window.next(now); next && next->first <= now.addDays(1) && !window.notice.isEmpty())
+            notices.emplace(*next, window.notice);
+    }
+    for (const auto &[times, notice] : notices) {
+        out.beginCard({times.first <= now ? u"Maintenance in progress"_s : u"Upcoming maintenance"_s, u"info"_s},
+                      {{u"%1 to %2 %3"_s.arg(style.time(times.first.toMSecsSinceEpoch()),
+                                             style.time(times.second.toMSecsSinceEpoch()),
+                                             page.zone.abbreviation(times.second))}});
+        out.paragraph({Wording::plain(notice, 1000)});
         out.endCard();
     }
 }
@@ -185,6 +210,7 @@ QByteArray StatusPage::html() const
         now + StaleAfter.count(),
         u"This page is out of date. It was last updated on %1, and the present state is unknown."_s.arg(updated));
     out.title(u"Status"_s, name);
+    writeNotices(*this, style, out);
     out.beginCard(presentWord(*this), {{u"Updated "_s + updated}});
     if (present)
         out.paragraph({harmedActivities(*present, false)});
@@ -199,6 +225,9 @@ QByteArray StatusPage::html() const
         strips[i].state = word.text;
         strips[i].style = word.style;
     }
+    if (const auto felt = feltIncidents(*this, spans);
+        !felt.empty() || !present || present->level < UptimeSpan::Level::Degraded)
+        writeFeltIncidents(felt, style, out);
     out.heading(u"Last 30 days"_s);
     out.paragraph(
         {u"Each bar is a day, with today on the right. The percentages cover the %1 that the service was watched."_s
@@ -206,9 +235,6 @@ QByteArray StatusPage::html() const
          u"label"_s});
     out.paragraph({availability.caveats(style).join(u' '), u"label"_s});
     out.strips(strips);
-    if (const auto felt = feltIncidents(*this, spans);
-        !felt.empty() || !present || present->level < UptimeSpan::Level::Degraded)
-        writeFeltIncidents(felt, style, out);
     out.paragraph(
         {u"This page reloads itself. If the time at the top is more than two minutes ago, do not rely on it."_s,
          u"label"_s});

@@ -4,13 +4,14 @@
 
 #include "health/state/ClusterState.h"
 #include "incidents/Incident.h"
+#include "incidents/Maintenance.h"
 
 #include <QTimeZone>
 
 namespace rollcall {
 
-/// The page for the cluster's users. Apart from the cluster's name it has only fixed words, times and shares, so
-/// nothing that a server said can reach it.
+/// The page for the cluster's users. Apart from the cluster's name and the notices of maintenance, it has only fixed
+/// words, times and shares, so nothing that a server said can reach it.
 struct StatusPage
 {
     static constexpr Milliseconds Past = std::chrono::days(30);
@@ -22,6 +23,7 @@ struct StatusPage
     qint64 now = 0;
     QTimeZone zone = QTimeZone::utc();
     std::vector<Incident> incidents = {};
+    std::vector<MaintenanceWindow> maintenance = {};
 
     /// Adds what is stored in that folder. May block.
     Result<void> addHistory(const QString &folder);

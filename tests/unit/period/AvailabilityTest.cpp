@@ -284,6 +284,31 @@ TEST_F(Uptime, TheReportNamesGapsAndKeepsTextAsText)
                           HasSubstr("1,204"), Not(HasSubstr("<script>")), Not(HasSubstr("<b>"))));
 }
 
+TEST_F(Uptime, TheStatusPageLeadsWithNoticesAndCallsOnlyAnOverrunAnOutage)
+{
+    const auto window = [this](qint64 hours, const QString &notice) {
+        return MaintenanceWindow{
+            notice, u"kernel"_s, {}, clock.utc().addSecs(hours * 3600), clock.utc().addSecs((hours + 2) * 3600),
+            {},     notice};
+    };
+    StatusPage status{fixture(ProxyDead).state(), {}, {spanOf(Well, now() - HourMs, now())}, now()};
+    status.maintenance = {window(3, u"Tonight"_s), window(-1, u"Back <soon>"_s), window(30, u"Distant"_s),
+                          window(-5, u"Bygone"_s)};
+    status.present = uptimeOf(*status.state, status.maintenance);
+    status.uptime[0].isPlanned = true;
+    status.incidents.emplace_back().harms = {{spanOf(ProxyDead, now() - 10 * MinuteMs, now())}};
+    const auto text = [&status] { return status.html().simplified().toStdString(); };
+    EXPECT_THAT(
+        text(),
+        testing::ContainsRegex(
+            "in progress.*Back &lt;soon.*Upcoming.*Tonight.*Planned maintenance.*Recent incidents.*Last 30 days"));
+    for (const char *absent : {"kernel", "Distant", "Bygone", "Outage"})
+        EXPECT_THAT(text(), Not(HasSubstr(absent)));
+    status.uptime[0].to -= 3 * MinuteMs;
+    status.uptime.push_back(spanOf(Well, now() - 3 * MinuteMs, now()));
+    EXPECT_THAT(text(), testing::ContainsRegex("Outage.*3 min so far.*Planned maintenance.*7 min"));
+}
+
 TEST_F(Uptime, TheStatusPageTellsWhatUsersNoticeAndNothingElse)
 {
     const std::vector<UptimeSpan> past{spanOf(ProxyDead, now() - DayMs, now() - DayMs + 6 * MinuteMs),
