@@ -11,17 +11,34 @@
 #include "history/ClusterHistory.h"
 #include "history/HistoryFolders.h"
 #include "history/HistoryHandover.h"
+#include "history/StoredHistory.h"
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
+#include "history/recording/RecordingQueries.h"
 #include "report/IncidentReport.h"
 #include "watch/GoroutineBaseline.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <cerrno>
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
+
+static bool leadsIntoHistory(const QString &link)
+{
+    return QFileInfo(link).symLinkTarget().startsWith(QDir::cleanPath(historyRoot()) + u'/');
+}
+
+/// Whether this is where the service records, unless somebody has linked that to another place.
+static bool isOfService(const QString &recording, const QString &cluster)
+{
+    if (QFileInfo(recording).isSymLink())
+        return leadsIntoHistory(recording);
+    return recording == QDir::home().filePath(u".local/share/rollcall/recordings/%1.recording"_s.arg(
+                            QFileInfo(cluster).completeBaseName()));
+}
 
 OptionRows WatchCommand::options()
 {
@@ -61,6 +78,9 @@ WatchCommand::~WatchCommand() = default;
 
 Result<void> WatchCommand::start()
 {
+    const QString link = m_wish.keeps && isOfService(m_wish.recording, m_invocation.file)
+                             ? std::exchange(m_wish.recording, {})
+                             : QString();
     Watch::Options options;
     options.readsLogs = true;
     const Result<void> prepared =
@@ -92,6 +112,8 @@ Result<void> WatchCommand::start()
         return serving;
     if (Result<void> keeping = m_wish.keeps ? keepHistory() : Result<void>(); !keeping)
         return keeping;
+    if (!link.isEmpty())
+        linkRecording(link);
     if (Result<void> paging = m_wish.page ? keepPage(*m_wish.page) : Result<void>(); !paging)
         return paging;
     m_alerts = m_engine->sendAlerts(m_terminal.errors, m_history.get());
@@ -128,6 +150,22 @@ Result<void> WatchCommand::keepHistory()
     return {};
 }
 
+/// The history has the same answers. A failure must not stop the alerts.
+void WatchCommand::linkRecording(const QString &path)
+{
+    QFile target(storedhistory::recordingIn(m_history->folder()));
+    if (target.exists() && QFileInfo(path) == QFileInfo(target))
+        return;
+    if (leadsIntoHistory(path)) {
+        QFile::remove(path);
+    } else if (recording::hasHeader(path) && FlightRecorder::prepare(path)) {
+        if (const QString kept = Database::setAside(path, u"earlier"_s); !kept.isEmpty())
+            complain(m_terminal.errors, u"the earlier recording is kept as "_s + kept);
+    }
+    if (!target.link(path))
+        complain(m_terminal.errors, u"cannot make %1 a link to the recording: %2"_s.arg(path, target.errorString()));
+}
+
 Result<void> WatchCommand::keepPage(const QString &path)
 {
     const Watch *watch = &m_engine->watch();
@@ -137,8 +175,10 @@ Result<void> WatchCommand::keepPage(const QString &path)
     m_page = std::make_unique<PageKeeper>(m_clock, path,
                                           m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
                                           [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
-    connect(watch, &Watch::stateChanged, this,
-            [this, watch] { m_page->take(watch->state(), m_engine->watch().incidents()); });
+    const auto show = [this, watch] { m_page->take(watch->state(), m_engine->watch().incidents()); };
+    connect(watch, &Watch::stateChanged, this, show);
+    if (m_history)
+        connect(m_history.get(), &ClusterHistory::maintenanceChanged, this, show);
     return {};
 }
 

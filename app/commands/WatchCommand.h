@@ -46,6 +46,7 @@ public:
 private:
     Result<void> serveMetrics();
     Result<void> keepHistory();
+    void linkRecording(const QString &path);
     Result<void> keepPage(const QString &path);
     void look();
     void loseOutput();

@@ -85,7 +85,7 @@ class Installed(unittest.TestCase):
         self.assertNotIn(self.token, story)
         self.follow('Stop')
         self.assertEqual(machine.run(f'systemctl --user show {UNIT} -P ActiveState'), 'inactive')
-        self.assertEqual(machine.run('stat -c %a .local/share/rollcall/recordings/*'), '600')
+        self.assertEqual(machine.run('stat -L -c %a .local/share/rollcall/recordings/*'), '600')
 
     def check_file_types(self):
         for kind in 'cluster+json', 'recording':
