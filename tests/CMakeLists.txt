@@ -136,7 +136,7 @@ foreach(subject net host secrets gossip history notify commands guide bundle rep
 endforeach()
 target_link_libraries(live_history PRIVATE rollcall_test_watch rollcall_alerts)
 if(TARGET live_commands)
-  target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_test_stored)
+  target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_models rollcall_test_stored)
 endif()
 # Faults of parts and activities, pairs of faults, and recordings of real ones, in virtual time.
 rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health

@@ -5,6 +5,7 @@
 #include "commands/CommandWatch.h"
 #include "commands/Output.h"
 #include "commands/WindowHistory.h"
+#include "history/transfer/AnswerExcerpt.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "platform/BackgroundTask.h"
 
@@ -15,7 +16,8 @@ namespace rollcall {
 OptionRows HistoryCommand::options()
 {
     return {{"from"_L1, "TIME"_L1, "start of the range, such as 2025-11-20T18:00:00Z"_L1},
-            {"to"_L1, "TIME"_L1, "end of the range; the default is now"_L1}};
+            {"to"_L1, "TIME"_L1, "end of the range; the default is now"_L1},
+            {"answers"_L1, {}, "print the raw answers of that range instead"_L1}};
 }
 
 Result<CommandMaker> HistoryCommand::readArguments(CommandArguments &arguments)
@@ -24,7 +26,8 @@ Result<CommandMaker> HistoryCommand::readArguments(CommandArguments &arguments)
         const QDateTime given = QDateTime::fromString(arguments.value(option), Qt::ISODateWithMs);
         return !arguments.isSet(option) ? usual : given.isValid() ? given.toMSecsSinceEpoch() : -1;
     };
-    const Wish wish{time(u"from"_s, 0), time(u"to"_s, SystemClock().utc().toMSecsSinceEpoch())};
+    const Wish wish{time(u"from"_s, 0), time(u"to"_s, SystemClock().utc().toMSecsSinceEpoch()),
+                    arguments.isSet(u"answers"_s)};
     if (wish.from < 0 || wish.to <= wish.from)
         return usageError(u"--from and --to take times such as 2025-11-20T18:00:00Z, the earlier one first"_s);
     if (!arguments.takeOneFile())
@@ -40,13 +43,16 @@ Result<void> HistoryCommand::start()
     const QString folder = historyOf(m_cluster, file.value());
     if (folder.isEmpty())
         return Error{u"history.empty"_s, u"no history is kept for %1; watch it with --keep"_s.arg(m_cluster)};
-    m_reading = runInBackground<Result<HistoryExcerpt>>(
-        [folder, file, wish = m_wish, now = SystemClock().utc().toMSecsSinceEpoch()] {
-            return HistoryExcerpt::read(folder, file.value(), wish.from, wish.to, now);
+    m_reading = runInBackground<Result<QByteArray>>(
+        [folder, file, wish = m_wish, now = SystemClock().utc().toMSecsSinceEpoch()]() -> Result<QByteArray> {
+            if (wish.wantsAnswers)
+                return AnswerExcerpt::print(folder, HistoryExcerpt::marksOf(file.value()), wish.from, wish.to);
+            const auto read = HistoryExcerpt::read(folder, file.value(), wish.from, wish.to, now);
+            return read ? Result<QByteArray>(read.value().toLine()) : read.error();
         },
-        [this](Result<HistoryExcerpt> &&excerpt) {
+        [this](Result<QByteArray> &&excerpt) {
             if (excerpt)
-                m_terminal.out.write(excerpt.value().toLine());
+                m_terminal.out.write(excerpt.value());
             else
                 complain(m_terminal.errors, excerpt.error().message);
             Q_EMIT finished(excerpt ? 0 : ExitUnknown);

@@ -8,7 +8,7 @@
 
 namespace rollcall {
 
-/// `rollcall history`: prints a HistoryExcerpt, for a window on another machine.
+/// `rollcall history`: prints a HistoryExcerpt or an AnswerExcerpt, for a window on another machine.
 class HistoryCommand final : public Command
 {
     Q_OBJECT
@@ -18,6 +18,7 @@ public:
     {
         qint64 from = 0;
         qint64 to = 0;
+        bool wantsAnswers = false;
     };
     static OptionRows options();
     static Result<CommandMaker> readArguments(CommandArguments &arguments);

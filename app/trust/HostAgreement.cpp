@@ -84,6 +84,11 @@ QString recorderCommand(const RecorderSettings &recorder, const QString &from, c
     return u"rollcall history --from %1 --to %2 -- %3"_s.arg(from, to, shellLine({recorder.cluster}));
 }
 
+QString answersCommand(const RecorderSettings &recorder, const QString &from, const QString &to)
+{
+    return u"rollcall history --answers --from %1 --to %2 -- %3"_s.arg(from, to, shellLine({recorder.cluster}));
+}
+
 QString sharingCommand(const RecorderSettings &recorder)
 {
     return u"rollcall share -- "_s + shellLine({recorder.cluster});
@@ -93,7 +98,8 @@ Agreement agreementOn(const RecorderSettings &recorder, const QString &command)
 {
     HostMachine machine;
     machine.login = recorder.ssh;
-    const QStringList all{recorderCommand(recorder, u"TIME"_s, u"TIME"_s), sharingCommand(recorder)};
+    const QStringList all{recorderCommand(recorder, u"TIME"_s, u"TIME"_s), sharingCommand(recorder),
+                          answersCommand(recorder, u"TIME"_s, u"TIME"_s)};
     return {Agreement::Kind::Commands, command.isEmpty() ? all.join(u'\n') : command, destinationOf(machine)};
 }
 

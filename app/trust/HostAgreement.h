@@ -18,6 +18,8 @@ Agreement agreementOn(const HostMachine &machine);
 
 /// The shell command that asks a recorder for a time range.
 QString recorderCommand(const RecorderSettings &recorder, const QString &from, const QString &to);
+/// The same for its raw answers.
+QString answersCommand(const RecorderSettings &recorder, const QString &from, const QString &to);
 /// The one that exchanges planned work with it.
 QString sharingCommand(const RecorderSettings &recorder);
 /// All that a window runs there, or only `command`.

@@ -65,7 +65,7 @@ QString RecorderFetch::source() const
 void RecorderFetch::next()
 {
     m_timer->stop();
-    if (!m_history.isWriter()) {
+    if (!m_history.canFill()) {
         hangUp();
         return m_timer->startAt(m_clock.now() + 2s);
     }

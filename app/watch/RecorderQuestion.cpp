@@ -29,13 +29,20 @@ void RecorderQuestion::renew(std::pair<qint64, qint64> span, qint64 now)
     m_askedAt = now;
 }
 
-QByteArray RecorderQuestion::input() const
+QByteArray RecorderQuestion::input(bool wantsAnswers) const
 {
     const auto time = [](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, Utc).toString(Qt::ISODateWithMs); };
     // An installation without root is not on the path of a login without a terminal.
     return u"PATH=\"$PATH:$HOME/.local/bin\" %1 </dev/null || exit\n"_s
-        .arg(recorderCommand(m_recorder, time(m_span.first), time(m_span.second)))
+        .arg((wantsAnswers ? answersCommand : recorderCommand)(m_recorder, time(m_span.first), time(m_span.second)))
         .toUtf8();
+}
+
+QString RecorderQuestion::faultOfMarks(const QStringList &marks) const
+{
+    if (std::ranges::find_first_of(m_marks, marks) != m_marks.end())
+        return {};
+    return tr("“%1” is another cluster there: no node has the same name and address.").arg(m_recorder.cluster);
 }
 
 QString RecorderQuestion::faultOf(const Result<HistoryExcerpt> &answer, qint64 now) const
@@ -45,8 +52,8 @@ QString RecorderQuestion::faultOf(const Result<HistoryExcerpt> &answer, qint64 n
                    ? tr("It uses a newer format. Upgrade Rollcall on this computer.")
                    : tr("Its answer cannot be read.");
     const HistoryExcerpt &excerpt = answer.value();
-    if (std::ranges::find_first_of(m_marks, excerpt.marks) == m_marks.end())
-        return tr("“%1” is another cluster there: no node has the same name and address.").arg(m_recorder.cluster);
+    if (QString fault = faultOfMarks(excerpt.marks); !fault.isEmpty())
+        return fault;
     const qint64 skew = std::max(m_askedAt - excerpt.now, excerpt.now - now);
     if (Milliseconds(skew) > std::chrono::seconds(15))
         return tr("Its clock and this computer's differ by %L1 s. Correct the one that is wrong.").arg(skew / 1000);
@@ -77,7 +84,7 @@ QString RecorderQuestion::faultOfExit(int status, const QByteArray &output, cons
     const SshFailure failure = readSshFailure(errors);
     if (status == NotFound)
         return tr("Rollcall is not installed there.");
-    if (errors.contains("unknown option --from") || errors.contains("rollcall: unknown command"))
+    if (errors.contains("unknown option --") || errors.contains("rollcall: unknown command"))
         return tr("Its Rollcall is too old. Upgrade it, and restart its service.");
     if (failure.text.isEmpty() || output.contains(HistoryExcerpt::Start))
         return tr("The transfer was cut off, and will be tried again.");

@@ -23,7 +23,8 @@ public:
     void renew(std::pair<qint64, qint64> span, qint64 now);
 
     /// For the shell on the recorder.
-    QByteArray input() const;
+    QByteArray input(bool wantsAnswers = false) const;
+    QString faultOfMarks(const QStringList &marks) const;
     QString faultOf(const Result<HistoryExcerpt> &answer, qint64 now) const;
     /// Says so if its service has stopped watching.
     QString stalenessOf(const HistoryExcerpt &excerpt) const;

@@ -9,6 +9,7 @@
 #include "history/prometheus/PrometheusSource.h"
 #include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
+#include "watch/AnswerFetch.h"
 #include "watch/GoroutineBaseline.h"
 #include "watch/RecorderFetch.h"
 
@@ -160,6 +161,8 @@ void Watches::startFetch(Entry &entry, const ClusterFile &file)
     entry.fetch.reset();
     entry.history->setFetchNote({});
     const auto &recorder = file.extras->recorder;
+    entry.history->setAnswerFetch(
+        recorder && d->agreements ? std::make_shared<AnswerFetch>(file, *d->agreements, d->clock) : nullptr);
     if (recorder && d->agreements &&
         d->agreements->covers(
             agreementOn(*recorder, recorderCommand(*recorder, QStringLiteral("TIME"), QStringLiteral("TIME")))))

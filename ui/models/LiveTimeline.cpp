@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/LiveTimeline.h"
 
+#include "base/Utc.h"
 #include "history/StoredHistory.h"
 #include "history/recording/FlightRecorder.h"
+#include "platform/BackgroundTask.h"
+#include "ui/models/FetchedMoments.h"
 #include "watch/replay/MomentReader.h"
 #include "watch/replay/StoredBoard.h"
 
@@ -52,14 +55,16 @@ void LiveTimeline::select(ClusterKey cluster)
     m_cluster = cluster;
     m_history = cluster.isValid() ? m_live.history(cluster) : nullptr;
     disconnect(m_listening);
+    disconnect(m_listeningFills);
     m_readingOutline = {};
-    m_outline = {};
+    m_outline = m_own = {};
     m_moment = m_shown = m_readTo = m_end = {};
     if (!m_history) {
         Q_EMIT readOn();
         return;
     }
     m_listening = connect(&m_history->recorder(), &FlightRecorder::changed, this, &LiveTimeline::readOutline);
+    m_listeningFills = connect(&m_history->series(), &SeriesSource::backfilled, this, &LiveTimeline::readOutline);
     extendTo(m_history->utc());
     readOutline();
 }
@@ -92,11 +97,38 @@ void LiveTimeline::readOutline()
     // One second more, so that a gap at the start includes the first moment.
     const QDateTime from = now.addSecs(-Lengths.back().count() - 1);
     m_readingOutline = m_history->recorder().readOutline(from, now, shortestGap(), [this](RecordingOutline &&outline) {
-        m_outline = std::move(outline);
-        extendTo(m_history->utc());
-        if (m_isOutlineOld)
-            readOutline();
+        if (!m_history->answerFetch() || outline.gaps.empty())
+            return takeOutline(std::move(outline), {});
+        using Spans = Result<std::vector<UptimeSpan>>;
+        m_readingOutline = runInBackground<Spans>(
+            std::bind_front(storedhistory::uptime, m_history->folder(), outline.begin.toMSecsSinceEpoch(),
+                            outline.end.toMSecsSinceEpoch(), nullptr),
+            [this, outline](Spans &&spans) {
+                takeOutline(outline, spans ? spans.value() : std::vector<UptimeSpan>());
+            });
     });
+}
+
+/// What the recorder has watched is no gap: its boards are here, and its answers can be fetched.
+void LiveTimeline::takeOutline(RecordingOutline outline, const std::vector<UptimeSpan> &watched)
+{
+    const auto coverage = [this] { return std::pair(!m_own.gapAt(m_moment), !m_outline.gapAt(m_moment)); };
+    const auto before = coverage();
+    m_outline = std::move(outline);
+    m_own.gaps = std::exchange(m_outline.gaps, {});
+    for (const RecordingGap &gap : m_own.gaps) {
+        for (const auto &[from, to] :
+             unwatchedWithin(watched, gap.begin.toMSecsSinceEpoch(), gap.end.toMSecsSinceEpoch())) {
+            if (watched.empty() || to - from > shortestGap().count())
+                m_outline.gaps.push_back(
+                    {QDateTime::fromMSecsSinceEpoch(from, Utc), QDateTime::fromMSecsSinceEpoch(to, Utc)});
+        }
+    }
+    extendTo(m_history->utc());
+    if (m_reader && coverage() != before)
+        seek();
+    if (m_isOutlineOld)
+        readOutline();
 }
 
 void LiveTimeline::extendTo(const QDateTime &now)
@@ -146,14 +178,36 @@ void LiveTimeline::readBoard()
     });
 }
 
+/// Null if there are no answers to read, or not yet.
+MomentReader *LiveTimeline::readerOfMoment()
+{
+    m_fetchNote.clear();
+    if (m_outline.gapAt(m_moment))
+        return nullptr;
+    if (!m_own.gapAt(m_moment))
+        return m_reader.get();
+    if (!m_history->answerFetch())
+        return nullptr;
+    if (!m_fetched) {
+        m_fetched = std::make_unique<FetchedMoments>(*m_history);
+        connect(m_fetched.get(), &FetchedMoments::changed, this, &LiveTimeline::readDetails, Qt::QueuedConnection);
+        connect(m_fetched.get(), &FetchedMoments::changed, this, &LiveTimeline::shown, Qt::QueuedConnection);
+    }
+    MomentReader *reader = m_fetched->readerAt(m_moment);
+    if (!reader)
+        m_fetchNote = m_fetched->note();
+    return reader;
+}
+
 void LiveTimeline::readDetails()
 {
     if (!m_reader || m_readingBoard.isRunning())
         return;
-    m_isPending = m_outline.gapAt(m_moment) == nullptr;
-    if (!m_isPending)
+    MomentReader *reader = readerOfMoment();
+    m_isPending = reader || (!m_fetchNote.isEmpty() && m_fetched->isFetching());
+    if (!reader)
         return;
-    m_readingDetails = m_reader->read(m_moment, m_target, [this](Result<RecordedMoment> &&read) {
+    m_readingDetails = reader->read(m_moment, m_target, [this](Result<RecordedMoment> &&read) {
         m_isPending = false;
         m_fault = read ? QString() : read.error().message;
         if (!read || !read.value().state)
@@ -175,6 +229,8 @@ void LiveTimeline::show(ClusterStatePtr state, const QDateTime &moment)
 void LiveTimeline::returnToPresent()
 {
     m_reader.reset();
+    m_fetched.reset();
+    m_fetchNote.clear();
     m_readingBoard = {};
     m_isPending = false;
     m_stored.reset();

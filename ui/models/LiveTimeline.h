@@ -8,6 +8,8 @@
 
 namespace rollcall {
 
+struct UptimeSpan;
+class FetchedMoments;
 class MomentReader;
 
 /// Live clusters, one of which can be shown as it was during the last 24 hours while its watch continues. A past moment
@@ -30,6 +32,9 @@ public:
     QString notice(ClusterKey key) const override;
     QString whyNotAsked(ClusterKey key) const override;
     std::vector<ShownAnswer> lastAnswers(ClusterKey key, TargetId target) const override;
+
+    /// How the fetching of the shown moment from the recorder goes; empty if there is nothing to say.
+    const QString &fetchNote() const { return m_fetchNote; }
 
     // The same as for the live clusters.
     std::vector<ClusterKey> keys() const override { return m_live.keys(); }
@@ -60,6 +65,8 @@ private:
     Milliseconds shortestGap() const;
     void follow();
     void readOutline();
+    void takeOutline(RecordingOutline outline, const std::vector<UptimeSpan> &watched);
+    MomentReader *readerOfMoment();
     void extendTo(const QDateTime &now);
     void seek() override;
     void readBoard();
@@ -71,12 +78,16 @@ private:
     ClusterKey m_cluster;
     QPointer<ClusterHistory> m_history;
     QMetaObject::Connection m_listening;
+    QMetaObject::Connection m_listeningFills;
+    RecordingOutline m_own; ///< only its gaps, also those that the recorder has filled
     Job m_readingOutline;
     bool m_isOutlineOld = false;
     bool m_wasPaused = false;
 
     // Only while a past moment is selected.
     std::unique_ptr<MomentReader> m_reader;
+    std::unique_ptr<FetchedMoments> m_fetched;
+    QString m_fetchNote;
     Job m_readingBoard;
     Job m_readingDetails;
     ClusterStatePtr m_stored;

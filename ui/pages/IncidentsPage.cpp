@@ -289,7 +289,10 @@ void IncidentsPage::openSelected()
             gone == incident.course.end() ? item->row.end : std::min(item->row.end, gone->at));
         moment = item->row.isOngoing ? Link::present() : incident.openedAt.addMSecs(std::min(Certain, lasted / 2));
     }
-    Q_EMIT wanted(Link::at(moment, history() ? now() : moment, place));
+    place = Link::at(moment, history() ? now() : moment, place);
+    Q_EMIT wanted(place);
+    if (!place.moment.isValid())
+        Q_EMIT announced(tr("Boards are kept for 24 hours, so these are the charts of that time."));
 }
 
 void IncidentsPage::tick()

@@ -6,6 +6,7 @@
 #include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
 #include "ui/models/BoardModel.h"
+#include "ui/models/LiveTimeline.h"
 #include "ui/models/OpenedBundle.h"
 #include "ui/models/Words.h"
 #include "ui/shell/Header.h"
@@ -384,6 +385,8 @@ void Shell::showAlerts()
             {currentPage()->follows(m_timeline)
                  ? tr("You are looking at the past: %1").arg(moment)
                  : tr("The verdict is from the past (%1). The page below it shows the present.").arg(moment)});
+        if (const auto *live = qobject_cast<const LiveTimeline *>(&m_timeline); live && !live->fetchNote().isEmpty())
+            past.back().text += u'\n' + live->fetchNote();
         const ClusterStatePtr now = stableOf(m_live.state(m_cluster));
         const DiagnosisPtr diagnosis = diagnosisOf(*now);
         const auto isNew = [this](const Finding &each) {

@@ -9,10 +9,16 @@
 #include "platform/SystemClock.h"
 #include "support/PrintTo.h"
 #include "support/SshServer.h"
+#include "trust/HostAgreement.h"
+#include "ui/models/LiveTimeline.h"
+#include "ui/models/WatchedClusters.h"
+#include "watch/AnswerFetch.h"
 #include "watch/RecorderFetch.h"
 #include "watch/Watches.h"
 
 #include <QDir>
+#include <QScopeGuard>
+#include <csignal>
 #include <gtest/gtest.h>
 
 using namespace Qt::StringLiterals;
@@ -80,13 +86,13 @@ protected:
     test::DemoProgram demo;
     const QString ssh = sshd.wrapper();
     const QString ownFile = sshd.path(u"here/chat.json"_s);
+    const QString itsFile = sshd.path(u"there/rollcall/clusters/chat.json"_s);
     const QByteArray realProgram = "'" + Program::path().toUtf8() + "' \"$@\"";
 };
 
 TEST_F(Recorder, AnOutageThatOnlyItSawStandsOnceAfterKillsOnBothSides)
 {
-    Program service({u"watch"_s, sshd.path(u"there/rollcall/clusters/chat.json"_s), u"--keep"_s, u"--trust"_s},
-                    homeOf(u"there"_s));
+    Program service({u"watch"_s, itsFile, u"--keep"_s, u"--trust"_s}, homeOf(u"there"_s));
     ASSERT_TRUE(waitUntil([&] { return service.out.contains("healthy"); })) << service.errors.toStdString();
     demo.say("fault node-crash:node2");
     ASSERT_TRUE(waitUntil([&] { return !crashes(u"there"_s).empty(); }));
@@ -131,6 +137,113 @@ TEST_F(Recorder, AnOutageThatOnlyItSawStandsOnceAfterKillsOnBothSides)
     EXPECT_TRUE(waitUntil([&] { return figures(u"here"_s) == figures(u"there"_s); }));
 }
 
+TEST_F(Recorder, ShowsAMomentThatOnlyItSawOrSaysWhyNot)
+{
+    demo.say("fault node-crash:node2");
+    Program service({u"watch"_s, itsFile, u"--keep"_s, u"--trust"_s}, homeOf(u"there"_s));
+    ASSERT_TRUE(waitUntil([&] { return !crashes(u"there"_s).empty(); }));
+    const QDateTime during = clock.utc();
+    ASSERT_TRUE(waitUntil([&] { return hasWatched(u"there"_s, during.toMSecsSinceEpoch()); }));
+    demo.say("mend");
+    install(realProgram);
+
+    const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+    qputenv("PATH", QByteArray(sshd.path({}).toUtf8() + ':' + qgetenv("PATH")));
+    const RecorderSettings recorder{u"bastion"_s, u"chat"_s};
+    const auto http = HttpClient::make(clock, 10);
+    Agreements agreements;
+    ASSERT_TRUE(agreements.agree({agreementOn(recorder, recorderCommand(recorder, u"TIME"_s, u"TIME"_s))}));
+    Watches watches(clock, *http, {}, sshd.path(u"here"_s), &agreements);
+    WatchedClusters live(watches);
+    LiveTimeline timeline(live, clock);
+    const ClusterKey key = live.open(ownFile).value();
+    timeline.select(key);
+    ASSERT_TRUE(waitUntil([&] { return !timeline.outline().gaps.empty() && !timeline.outline().gapAt(during); }));
+    QString notes;
+    QObject::connect(&timeline, &Timeline::shown, &timeline, [&] { notes += timeline.fetchNote() + u'\n'; });
+    const auto expectNote = [&](const char *part) {
+        timeline.toEnd();
+        notes.clear();
+        timeline.setMoment(during);
+        EXPECT_TRUE(waitUntil([&] { return !timeline.isPending() && notes.toUtf8().contains(part); }))
+            << part << notes.toStdString();
+        EXPECT_EQ(timeline.state(key)->target(TargetId{1}).state, State::Critical) << part;
+    };
+    expectNote("not agreed");
+    ASSERT_TRUE(agreements.agree({agreementOn(recorder)}));
+    expectNote("bastion: 100 %");
+    EXPECT_EQ(timeline.fetchNote(), QString());
+    EXPECT_TRUE(waitUntil([&] { return !timeline.lastAnswers(key, TargetId{0}).empty(); }));
+
+    for (const auto &[script, part] : std::vector<std::pair<QByteArray, const char *>>{
+             {"set -- history --answers --to 2020-01-01T00:00:00Z chat; " + realProgram, "moment is too old"},
+             {"echo 'rollcall: unknown option --answers; see rollcall --help' >&2; exit 3", "Rollcall is too old"},
+             {realProgram + " | head -c 2000", "cut off"},
+             {R"(echo '{"answers":{"bytes":0,"marks":["x"]}}')", "another cluster"}}) {
+        install(script);
+        expectNote(part);
+    }
+    sshd.stop();
+    expectNote("ssh failed");
+}
+
+TEST_F(Recorder, TakesTheHistoryFromASuspendedWindowAndStoresAnswersOnce)
+{
+    const QString recording = sshd.path(u"there/.local/share/rollcall/recordings/chat.recording"_s);
+    QDir().mkpath(QFileInfo(recording).path());
+    const auto replayOf = [](const QString &path) {
+        Program replay({u"replay"_s, path});
+        replay.status();
+        return QByteArray(replay.out + replay.errors);
+    };
+    const auto watches = [this] {
+        return waitUntil([this, at = now() + 500] {
+            const auto spans = storedhistory::uptime(folderOf(u"there"_s), at, now());
+            return spans && !spans.value().empty();
+        });
+    };
+    {
+        Program earlier({u"watch"_s, itsFile, u"--trust"_s, u"--record"_s, recording}, homeOf(u"there"_s));
+        ASSERT_TRUE(waitUntil([&] { return earlier.out.contains("healthy"); }));
+    }
+    Program window({itsFile}, homeOf(u"there"_s) << u"QT_QPA_PLATFORM=offscreen"_s);
+    ASSERT_TRUE(watches());
+    // Nobody can take a file from within a transaction, so the window is stopped between two.
+    const auto signal = [&window](int number) { ::kill(pid_t(window.process.processId()), number); };
+    const auto proc = [](const QString &name) {
+        QFile file(u"/proc/"_s + name);
+        return file.open(QFile::ReadOnly) ? QString::fromLatin1(file.readAll()) : QString();
+    };
+    ASSERT_TRUE(waitUntil([&, pid = window.process.processId()] {
+        signal(SIGSTOP);
+        waitUntil([&] { return proc(u"%1/stat"_s.arg(pid)).contains(u") T "); });
+        const bool isWriting = proc(u"locks"_s).simplified().contains(u"POSIX ADVISORY WRITE %1 "_s.arg(pid));
+        if (isWriting)
+            signal(SIGCONT);
+        return !isWriting;
+    }));
+
+    demo.say("fault node-crash:node2");
+    const QString page = sshd.path(u"status.html"_s);
+    Program service;
+    service.launcher = {u"sh"_s, u"-c"_s, uR"(umask 077; exec "$0" "$@")"_s};
+    service.start({u"watch"_s, itsFile, u"--keep"_s, u"--trust"_s, u"--record"_s, recording, u"--page"_s, page},
+                  homeOf(u"there"_s));
+    EXPECT_TRUE(waitUntil([&] { return !crashes(u"there"_s).empty(); })) << service.errors.toStdString();
+    EXPECT_TRUE(waitUntil([&] { return replayOf(recording).contains("node2 is down"); }))
+        << replayOf(recording).toStdString();
+    signal(SIGCONT);
+    EXPECT_TRUE(watches());
+    service.process.terminate();
+    service.status();
+    EXPECT_TRUE(watches()) << "the window goes on";
+    ASSERT_EQ(crashes(u"there"_s).size(), 1U);
+    EXPECT_EQ(crashes(u"there"_s)[0].id, 1);
+    EXPECT_EQ(QFileInfo(recording).symLinkTarget(), storedhistory::recordingIn(folderOf(u"there"_s)));
+    EXPECT_TRUE(replayOf(recording + u".earlier-1"_s).contains("healthy"));
+    EXPECT_TRUE(QFileInfo(page).permission(QFile::ReadOther));
+}
+
 TEST_F(Recorder, NeedsConsentAndExplainsEachFailure)
 {
     const auto http = HttpClient::make(clock, 10);
@@ -138,7 +251,8 @@ TEST_F(Recorder, NeedsConsentAndExplainsEachFailure)
     Watches watches(clock, *http, {}, sshd.path(u"here"_s), &agreements);
     ASSERT_TRUE(watches.open(ownFile));
     EXPECT_FALSE(watches.at(0).fetch);
-    EXPECT_EQ(watches.awaited(0).agreements.back().name, u"rollcall history --from TIME --to TIME -- 'chat'"_s);
+    EXPECT_EQ(watches.awaited(0).agreements.back().name.section(u'\n', 0, 0),
+              u"rollcall history --from TIME --to TIME -- 'chat'"_s);
     ClusterHistory &history = *watches.at(0).history;
     const ClusterFile file = watches.at(0).watch->file();
     const auto expectNote = [&](const char *part) {

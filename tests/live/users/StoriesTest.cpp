@@ -6,6 +6,10 @@
 #include "commands/WindowHistory.h"
 #include "history/ClusterHistory.h"
 #include "history/HistoryHandover.h"
+#include "history/StoredHistory.h"
+#include "history/transfer/HistoryExcerpt.h"
+#include "incidents/IncidentTracker.h"
+#include "support/WaitFor.h"
 
 #include <gmock/gmock.h>
 
@@ -128,25 +132,136 @@ TEST(OneIncident, OnlyASuccessEndsItAlsoAfterRestarts)
     EXPECT_EQ(site.openAlerts().size(), 0);
 }
 
+/// A window's watch of the site. Without a `folder`, it shares the service's history.
+struct SiteWindow final : HttpClient
+{
+    explicit SiteWindow(UsedSite &watched, const QString &folder = {})
+        : site(watched), history(folder.isEmpty() ? historyOf(site.path(), file) : folder, file, site.clock)
+    {
+        Invocation invocation = readCommandLine({u"watch"_s, site.path(), u"--trust"_s}).value();
+        invocation.clock = &site.clock;
+        invocation.http = this;
+        engine = CommandWatch::make(invocation, {.history = &history}).value();
+        QObject::connect(&engine->watch(), &Watch::stateChanged, &handover, [this] { handover.setPaused(false); });
+        engine->watch().start();
+    }
+    std::unique_ptr<HttpCall> start(std::shared_ptr<const HttpRequest> request, Finished finished) override
+    {
+        return (isStalled ? static_cast<HttpClient &>(stalled) : site.http)
+            .start(std::move(request), std::move(finished));
+    }
+    void closeConnections() override {}
+
+    UsedSite &site;
+    bool isStalled = false;
+    FakeHttp stalled{site.clock, [](const HttpRequest &) { return FakeHttp::hang(); }};
+    ClusterFile file = ClusterFile::load(site.path()).value();
+    ClusterHistory history;
+    HistoryHandover handover{history, site.clock, HistoryHandover::Role::Window};
+    std::unique_ptr<CommandWatch> engine;
+};
+
+/// Leaves only HTTP, which a test can silence.
+void withRecorder(QJsonObject &file)
+{
+    QJsonArray nodes;
+    for (const QJsonValue each : file.value(u"nodes").toArray()) {
+        QJsonObject node = each.toObject();
+        node[u"gossip"] = false;
+        nodes += node;
+    }
+    file[u"nodes"] = nodes;
+    file.remove(u"database");
+    file[u"recorder"] = QJsonObject{{u"ssh"_s, u"127.0.0.1"_s}, {u"cluster"_s, u"chat"_s}};
+}
+
+TEST(CountedOutage, OnARecorderWhoseFileNamesARecorder)
+{
+    UsedSite site(UsedSite::Quiet, 1, withRecorder);
+    site.intercept = [](const HttpRequest &) { return FakeHttp::hang(); };
+    site.run(150s);
+    site.intercept = {};
+    site.run(30s);
+    EXPECT_NEAR(secondsOf(site, "outage"), 150, 20);
+}
+
+TEST(NoOutage, WhenTheRecorderSawAllWellDuringAStall)
+{
+    UsedSite site(UsedSite::Quiet, 1, withRecorder);
+    const QTemporaryDir folder;
+    SiteWindow window(site, folder.path());
+    ClusterHistory &history = window.history;
+    history.tracker()->leaveSilenceToRecorder(true);
+    site.run(20s);
+    window.isStalled = true;
+    site.run(150s);
+    ASSERT_FALSE(history.openIncidents().empty());
+    window.isStalled = false;
+    for (int i = 0; i < 60 && !(history.tracker()->present() && history.canFill()); ++i)
+        site.run(1s);
+    Job filling;
+    const Job reading = history.readGaps(u"r"_s, site.now(), [&](std::vector<IncidentStore::Gap> &&gaps) {
+        filling = history.fill(u"r"_s,
+                               HistoryExcerpt::read(historyOf(site.path(), window.file), window.file, gaps.back().first,
+                                                    gaps.back().second, site.now())
+                                   .value(),
+                               [](bool isDone) { EXPECT_TRUE(isDone); });
+    });
+    ASSERT_TRUE(waitFor([&] { return !reading.isRunning() && !filling.isRunning(); }));
+    site.run(1min);
+    const auto kept = storedhistory::incidents(folder.path(), 0, site.now(), 10);
+    for (const Incident &each : kept.value())
+        ADD_FAILURE() << each.id << ' ' << each.message.toStdString();
+    EXPECT_EQ(
+        Availability(storedhistory::uptime(folder.path(), 0, site.now()).value(), site.now() - 3'600'000, site.now())
+            .total()
+            .outage,
+        0);
+}
+
+TEST(OneIncident, TheSummaryNamesNotesAndPlannedWork)
+{
+    UsedSite site(UsedSite::Quiet);
+    site.stopWatch();
+    site.run(2s);
+    SiteWindow window(site);
+    site.set(u"node-crash:node1"_s, true);
+    site.run(1min);
+    window.history.acknowledge(1, {u"ops"_s, u"disk on order"_s, site.clock.utc(), {}});
+    site.suffer(u"node-crash:all"_s, 1min); // worse than what was acknowledged
+    site.run(3min);
+    window.history.setMaintenance({{u"w"_s, u"new kernel"_s, {}, site.clock.utc(), site.clock.utc().addSecs(3600)}});
+    site.suffer(u"node-crash:all"_s, 1min);
+    site.run(90s);
+    const QList<QJsonObject> all = site.incidents();
+    ASSERT_EQ(all.size(), 2);
+    EXPECT_EQ(all[1][u"id"].toInt(), 2);
+    EXPECT_TRUE(all[1][u"inMaintenance"].toBool());
+    VirtualCommand report({u"report"_s, site.path(), u"--period"_s, u"1d"_s});
+    ASSERT_EQ(report.status(), 0);
+    EXPECT_THAT(report.out.simplified().toStdString(),
+                testing::ContainsRegex("Incidents.*critical.*Acknowledged by ops.*disk on order.*Planned work.*running "
+                                       "until.*new kernel.*in maintenance"));
+}
+
 TEST(OneIncident, GoesFromTheServiceToAWindowAndBack)
 {
     UsedSite site(UsedSite::Busy, 1, removeToken);
     site.set(u"ldap-down"_s, true);
     site.run(100s);
     {
-        const ClusterFile file = ClusterFile::load(site.path()).value();
-        ClusterHistory history(historyOf(site.path(), file), file, site.clock);
-        const HistoryHandover handover(history, site.clock, HistoryHandover::Role::Window);
-        Invocation invocation = readCommandLine({u"watch"_s, site.path(), u"--trust"_s}).value();
-        invocation.clock = &site.clock;
-        invocation.http = &site.http;
-        const auto window = CommandWatch::make(invocation, {.history = &history});
-        window.value()->watch().start();
+        SiteWindow window(site);
         site.run(2min);
-        EXPECT_TRUE(history.isWriter());
-        EXPECT_EQ(stableOf(window.value()->watch().state())->state, State::Critical);
+        EXPECT_FALSE(window.history.isWriter());
+        EXPECT_EQ(window.history.openIncidents().at(0).id, 1);
+        site.stopWatch();
+        site.run(6s);
+        EXPECT_TRUE(window.history.isWriter());
+        site.restartWatch();
+        site.run(14s);
+        EXPECT_EQ(stableOf(window.engine->watch().state())->state, State::Critical);
     }
-    site.run(50s);
+    site.run(30s);
     site.set(u"ldap-down"_s, false);
     site.runUntilCalm();
     ASSERT_EQ(site.incidents().size(), 1);
