@@ -108,6 +108,12 @@ std::vector<FeltIncident> feltIncidents(const StatusPage &page, const std::vecto
         if (span.isPlanned)
             planned.push_back({.from = span.from, .to = span.to, .isPlanned = true});
     }
+    // A script may stop the nodes before this watch has heard of its window.
+    for (const MaintenanceWindow &window : page.maintenance) {
+        if (window.targets.isEmpty())
+            planned.push_back(
+                {.from = window.from.toMSecsSinceEpoch(), .to = window.to.toMSecsSinceEpoch(), .isPlanned = true});
+    }
     for (const Incident &incident : page.incidents) {
         // What came before a window, or overran it, is listed by itself.
         const std::size_t first = all.size();

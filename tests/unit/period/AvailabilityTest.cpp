@@ -295,7 +295,6 @@ TEST_F(Uptime, TheStatusPageLeadsWithNoticesAndCallsOnlyAnOverrunAnOutage)
     status.maintenance = {window(3, u"Tonight"_s), window(-1, u"Back <soon>"_s), window(30, u"Distant"_s),
                           window(-5, u"Bygone"_s)};
     status.present = uptimeOf(*status.state, status.maintenance);
-    status.uptime[0].isPlanned = true;
     status.incidents.emplace_back().harms = {{spanOf(ProxyDead, now() - 10 * MinuteMs, now())}};
     const auto text = [&status] { return status.html().simplified().toStdString(); };
     EXPECT_THAT(
@@ -304,6 +303,8 @@ TEST_F(Uptime, TheStatusPageLeadsWithNoticesAndCallsOnlyAnOverrunAnOutage)
             "in progress.*Back &lt;soon.*Upcoming.*Tonight.*Planned maintenance.*Recent incidents.*Last 30 days"));
     for (const char *absent : {"kernel", "Distant", "Bygone", "Outage"})
         EXPECT_THAT(text(), Not(HasSubstr(absent)));
+    status.maintenance.clear();
+    status.uptime[0].isPlanned = true;
     status.uptime[0].to -= 3 * MinuteMs;
     status.uptime.push_back(spanOf(Well, now() - 3 * MinuteMs, now()));
     EXPECT_THAT(text(), testing::ContainsRegex("Outage.*3 min so far.*Planned maintenance.*7 min"));
