@@ -19,6 +19,14 @@ PlanBinding::PlanBinding(SharedPlans &plans, IncidentTracker &incidents, Cluster
     // Queued, so that all others hear of a change before they hear of its answer.
     connect(history, &ClusterHistory::incidentsChanged, this, &PlanBinding::align, Qt::QueuedConnection);
     connect(history, &ClusterHistory::maintenanceChanged, this, &PlanBinding::align);
+    // An incident that only the service sees is not among the open ones here.
+    connect(history, &ClusterHistory::incidentsChanged, this, [this](const std::vector<IncidentChange> &changes) {
+        for (const IncidentChange &each : changes) {
+            if (each.kind == IncidentChange::Kind::Acknowledged &&
+                std::ranges::count(m_history->openIncidents(), each.incident.id, &Incident::id) == 0)
+                m_plans.add(AlertSilences{{}, {each.incident}});
+        }
+    });
 }
 
 void PlanBinding::align()
