@@ -195,6 +195,33 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>AnswerFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
+    </message>
+    <message>
+        <source>You have not agreed to that command yet. The board offers to review it.</source>
+        <translation>Sie haben diesem Befehl noch nicht zugestimmt. Sie können ihn in der Übersicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>Die Antwort ist zu groß.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off.</source>
+        <translation>Die Übertragung wurde unterbrochen.</translation>
+    </message>
+    <message>
+        <source>They cannot be saved on this computer: %1</source>
+        <translation>Sie lassen sich auf diesem Rechner nicht speichern: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -16950,6 +16977,22 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>{nodes} logged the same error repeatedly</source>
         <translation>im Log von {nodes} steht immer wieder derselbe Fehler</translation>
     </message>
+    <message>
+        <source>Maintenance since {first}, running until {last}</source>
+        <translation>Wartung seit {first}, läuft bis {last}</translation>
+    </message>
+    <message>
+        <source>Maintenance from {first} to {last}</source>
+        <translation>Wartung von {first} bis {last}</translation>
+    </message>
+    <message>
+        <source>repeats daily</source>
+        <translation>wiederholt sich täglich</translation>
+    </message>
+    <message>
+        <source>repeats weekly</source>
+        <translation>wiederholt sich wöchentlich</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19306,6 +19349,21 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::FetchedMoments</name>
+    <message>
+        <source>Fetching the details of this moment from %1: %2 %</source>
+        <translation>Die Details dieses Zeitpunkts werden von %1 geholt: %2 %</translation>
+    </message>
+    <message>
+        <source>This moment is too old: %1 no longer has its details.</source>
+        <translation>Dieser Zeitpunkt liegt zu weit zurück: %1 hat die Details nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The details of this moment cannot be fetched from %1. %2</source>
+        <translation>Die Details dieses Zeitpunkts lassen sich nicht von %1 holen. %2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::FileOpener</name>
     <message>
         <source>Cannot open the cluster file</source>
@@ -20631,6 +20689,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Reading the recording…</source>
         <translation>Die Aufzeichnung wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
+        <translation>Übersichten werden 24 Stunden aufbewahrt, daher sehen Sie die Diagramme dieser Zeit.</translation>
     </message>
 </context>
 <context>

@@ -195,6 +195,33 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>AnswerFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>El grabador no respondió a tiempo.</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>No se puede iniciar ssh en este equipo.</translation>
+    </message>
+    <message>
+        <source>You have not agreed to that command yet. The board offers to review it.</source>
+        <translation>Aún no ha aceptado ese comando. Puede revisarlo en el panel.</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>La respuesta es demasiado grande.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off.</source>
+        <translation>La transferencia se interrumpió.</translation>
+    </message>
+    <message>
+        <source>They cannot be saved on this computer: %1</source>
+        <translation>No se pueden guardar en este equipo: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -16950,6 +16977,22 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>{nodes} logged the same error repeatedly</source>
         <translation>el mismo error se repite en el registro de {nodes}</translation>
     </message>
+    <message>
+        <source>Maintenance since {first}, running until {last}</source>
+        <translation>Mantenimiento desde el {first}, en curso hasta el {last}</translation>
+    </message>
+    <message>
+        <source>Maintenance from {first} to {last}</source>
+        <translation>Mantenimiento del {first} al {last}</translation>
+    </message>
+    <message>
+        <source>repeats daily</source>
+        <translation>se repite cada día</translation>
+    </message>
+    <message>
+        <source>repeats weekly</source>
+        <translation>se repite cada semana</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19306,6 +19349,21 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::FetchedMoments</name>
+    <message>
+        <source>Fetching the details of this moment from %1: %2 %</source>
+        <translation>Obteniendo de %1 los detalles de este momento: %2 %</translation>
+    </message>
+    <message>
+        <source>This moment is too old: %1 no longer has its details.</source>
+        <translation>Este momento es demasiado antiguo: %1 ya no tiene sus detalles.</translation>
+    </message>
+    <message>
+        <source>The details of this moment cannot be fetched from %1. %2</source>
+        <translation>No se pueden obtener de %1 los detalles de este momento. %2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::FileOpener</name>
     <message>
         <source>Waiting for %1…</source>
@@ -20631,6 +20689,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Reading the recording…</source>
         <translation>Leyendo la grabación…</translation>
+    </message>
+    <message>
+        <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
+        <translation>Los paneles se conservan 24 horas, así que estos son los gráficos de ese momento.</translation>
     </message>
 </context>
 <context>

@@ -195,6 +195,33 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>AnswerFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>L’enregistreur n’a pas répondu à temps.</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>You have not agreed to that command yet. The board offers to review it.</source>
+        <translation>Vous n’avez pas encore accepté cette commande. Le tableau de bord propose de l’examiner.</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>La réponse est trop volumineuse.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off.</source>
+        <translation>Le transfert a été interrompu.</translation>
+    </message>
+    <message>
+        <source>They cannot be saved on this computer: %1</source>
+        <translation>Impossible de les enregistrer sur cet ordinateur&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -16950,6 +16977,22 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>{nodes} logged the same error repeatedly</source>
         <translation>la même erreur se répète dans le journal de {nodes}</translation>
     </message>
+    <message>
+        <source>Maintenance since {first}, running until {last}</source>
+        <translation>Maintenance depuis le {first}, en cours jusqu’au {last}</translation>
+    </message>
+    <message>
+        <source>Maintenance from {first} to {last}</source>
+        <translation>Maintenance du {first} au {last}</translation>
+    </message>
+    <message>
+        <source>repeats daily</source>
+        <translation>se répète chaque jour</translation>
+    </message>
+    <message>
+        <source>repeats weekly</source>
+        <translation>se répète chaque semaine</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19306,6 +19349,21 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::FetchedMoments</name>
+    <message>
+        <source>Fetching the details of this moment from %1: %2 %</source>
+        <translation>Récupération des détails de cet instant depuis %1&#xa0;: %2 %</translation>
+    </message>
+    <message>
+        <source>This moment is too old: %1 no longer has its details.</source>
+        <translation>Cet instant est trop ancien&#xa0;: %1 n’en a plus les détails.</translation>
+    </message>
+    <message>
+        <source>The details of this moment cannot be fetched from %1. %2</source>
+        <translation>Impossible de récupérer les détails de cet instant depuis %1. %2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::FileOpener</name>
     <message>
         <source>Waiting for %1…</source>
@@ -20631,6 +20689,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Reading the recording…</source>
         <translation>Lecture de l’enregistrement…</translation>
+    </message>
+    <message>
+        <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
+        <translation>Les tableaux de bord sont conservés 24 heures, voici donc les graphiques de cette période.</translation>
     </message>
 </context>
 <context>

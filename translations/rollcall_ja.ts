@@ -195,6 +195,33 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>AnswerFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>時間内に応答がありませんでした。</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>このコンピューターで ssh を起動できません。</translation>
+    </message>
+    <message>
+        <source>You have not agreed to that command yet. The board offers to review it.</source>
+        <translation>このコマンドにはまだ同意していません。ボードで確認できます。</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>応答が大きすぎます。</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off.</source>
+        <translation>転送が中断されました。</translation>
+    </message>
+    <message>
+        <source>They cannot be saved on this computer: %1</source>
+        <translation>このコンピューターに保存できません: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -16735,6 +16762,22 @@ No output: nothing since the last boot points to memory.</source>
         <source>{nodes} logged the same error repeatedly</source>
         <translation>{nodes}が同じエラーを繰り返し記録しました</translation>
     </message>
+    <message>
+        <source>Maintenance since {first}, running until {last}</source>
+        <translation>{first} からメンテナンス中、{last} まで</translation>
+    </message>
+    <message>
+        <source>Maintenance from {first} to {last}</source>
+        <translation>{first} から {last} までメンテナンス</translation>
+    </message>
+    <message>
+        <source>repeats daily</source>
+        <translation>毎日繰り返し</translation>
+    </message>
+    <message>
+        <source>repeats weekly</source>
+        <translation>毎週繰り返し</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19080,6 +19123,21 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::FetchedMoments</name>
+    <message>
+        <source>Fetching the details of this moment from %1: %2 %</source>
+        <translation>%1 からこの時点の詳細を取得中: %2 %</translation>
+    </message>
+    <message>
+        <source>This moment is too old: %1 no longer has its details.</source>
+        <translation>この時点は古すぎるため、%1 に詳細が残っていません。</translation>
+    </message>
+    <message>
+        <source>The details of this moment cannot be fetched from %1. %2</source>
+        <translation>%1 からこの時点の詳細を取得できません。%2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::FileOpener</name>
     <message>
         <source>Waiting for %1…</source>
@@ -20400,6 +20458,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Reading the recording…</source>
         <translation>記録を読み込んでいます…</translation>
+    </message>
+    <message>
+        <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
+        <translation>ボードの保存期間は 24 時間のため、その時点のグラフを表示しています。</translation>
     </message>
 </context>
 <context>
