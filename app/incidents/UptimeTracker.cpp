@@ -68,6 +68,19 @@ void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
         m_resumedAt = now.to;
     }
     m_current->to = now.to;
+    // A script may stop the nodes before this watch has heard of its window.
+    for (const MaintenanceWindow &window : maintenance) {
+        if (const auto running = now.isPlanned && !m_current->isPlanned && isMaintained({window}, nodes, state.utc)
+                                     ? window.next(state.utc)
+                                     : std::nullopt)
+            m_changed.push_back(
+                {.from = std::max({running->first.toMSecsSinceEpoch(), m_resumedAt + 1, now.to - 30'000}),
+                 .to = now.to,
+                 .isPlanned = true,
+                 .basis = now.basis});
+    }
+    std::erase_if(m_changed,
+                  [this](const UptimeSpan &each) { return each.from >= each.to || each.from == m_current->from; });
     const auto kindOf = [](const UptimeSpan &span) { return std::tie(span.level, span.isPlanned, span.basis); };
     if (kindOf(now) != kindOf(*m_current) || now.to - m_current->from >= LongestUptimeSpan)
         m_changed.push_back(std::exchange(*m_current, now));

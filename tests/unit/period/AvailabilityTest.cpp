@@ -203,6 +203,18 @@ TEST_F(Uptime, KeepsAnnouncedDowntimeApart)
     EXPECT_EQ(day.total().share(), 0.75);
 }
 
+TEST_F(Uptime, AWindowThatIsHeardOfLateCountsFromItsStart)
+{
+    IncidentTracker tracker;
+    tracker.take(*fixture(Well).state());
+    clock.advance(5s);
+    tracker.setMaintenance({{u"a"_s, {}, {}, clock.utc().addSecs(-2), clock.utc().addSecs(60)}});
+    tracker.take(*fixture(Well).state(), true);
+    std::vector<UptimeSpan> spans = tracker.uptime().changed();
+    spans.push_back(spanOf(ProxyDead, now() - 3000, now()));
+    EXPECT_EQ(Availability(spans, now() - HourMs, now()).total().planned, 2000);
+}
+
 TEST_F(Uptime, DowntimeThatTheGuideSawEndFirstIsNoOutageUnlessItLasts)
 {
     for (const int overrun : {1, 5}) {
