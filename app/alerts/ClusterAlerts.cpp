@@ -7,6 +7,7 @@
 #include "cluster/ExtraSettings.h"
 #include "platform/BackgroundTask.h"
 #include "trust/ChannelAgreements.h"
+#include "trust/HostAgreement.h"
 #include <QFileInfo>
 
 using namespace Qt::StringLiterals;
@@ -73,6 +74,8 @@ void ClusterAlerts::take(const ClusterStatePtr &state)
     if (!before || (before->file != state->file && (!hasSameChannels(*before->file, *state->file) ||
                                                     clusterDigest(*before->file) != clusterDigest(*state->file))))
         refresh();
+    if (!before || before->file != state->file)
+        m_isPreferred = m_role == Role::Window && dependsOnSsh(*state->file);
     m_plans.look(state->file);
     if (m_means.clock.now() - m_surveyedAt >= 5s) // without channels there is no timer
         survey();
@@ -134,11 +137,13 @@ void ClusterAlerts::turn()
     m_plans.look(m_state->file);
     for (const std::unique_ptr<Line> &line : m_lines) {
         open(*line);
-        if (line->outbox)
+        if (line->outbox) {
+            line->outbox->setPreferred(m_isPreferred);
             line->outbox->turn(m_state, m_incidents, m_plans.silences(), m_survey.step,
                                m_plans.senderOf(line->outbox->name()));
-        else if (line->access && m_beats)
+        } else if (line->access && m_beats) {
             beat(*line);
+        }
     }
     collectTroubles();
 }

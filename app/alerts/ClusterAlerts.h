@@ -70,6 +70,7 @@ private:
     TimePoint m_surveyedAt;
     bool m_isSurveying = false;
     bool m_beats = true;
+    bool m_isPreferred = false;
     QStringList m_troubles;
     std::unique_ptr<Timer> m_timer;
 };

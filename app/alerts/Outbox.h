@@ -20,6 +20,8 @@ public:
 
     /// Open alerts and waiting messages follow.
     void moveTo(const ChannelAccess &access, const QString &folder);
+    /// See QueuePlace.
+    void setPreferred(bool isPreferred) { m_place.isPreferred = isPreferred; }
     /// Sends at most one message. Call it once a second, which is the pace that chat services allow.
     void turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
               const QJsonObject &step, const OtherSender &recorder = {});

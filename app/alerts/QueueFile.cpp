@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/QueueFile.h"
 #include "alerts/AlertFiles.h"
+#include "platform/SystemClock.h"
 #include <QDir>
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -73,6 +74,19 @@ void QueueFile::release()
     m_formerLock.reset();
 }
 
+bool QueueFile::isClaimed(const QueuePlace &place) const
+{
+    QFile claim(place.path + u".claim"_s);
+    if (!place.isPreferred)
+        return claim.exists() &&
+               std::abs(QFileInfo(claim).lastModified().secsTo(SystemClock().utc())) < 2 * VisitInterval.count();
+    if (m_isSender)
+        claim.remove();
+    else if (claim.open(QFile::WriteOnly, QFile::ReadOwner | QFile::WriteOwner))
+        claim.setFileTime(SystemClock().utc(), QFile::FileModificationTime);
+    return false;
+}
+
 bool QueueFile::takeTurn()
 {
     constexpr int MostStillVisits = 7;
@@ -116,6 +130,7 @@ QueueFile::Visit QueueFile::visit(const QueuePlace &place, const std::optional<Q
         m_unsaved = content;
     save();
     retireFormer();
+    wantsToSend = wantsToSend && !(isClaimed(place) && !m_unsaved);
     if (m_path != place.path)
         m_unsaved.reset(); // the outbox brings it along
     if (std::exchange(m_path, place.path) != place.path || !wantsToSend) {

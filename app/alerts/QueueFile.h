@@ -15,6 +15,8 @@ struct QueuePlace
     QString path;
     /// Named after the cluster file and its channel. Holds their last `path`, so that an edit loses nothing.
     QString trail;
+    /// This process sees more than others, which give it their turn.
+    bool isPreferred = false;
 };
 
 /// `own`, with the alerts and messages that only `other` has.
@@ -37,6 +39,8 @@ public:
     Visit visit(const QueuePlace &place, const std::optional<QJsonObject> &content, bool wantsToSend);
 
 private:
+    /// Whether a preferred process waits for the turn.
+    bool isClaimed(const QueuePlace &place) const;
     bool takeTurn();
     void release();
     bool lockFormer(const QString &trail);

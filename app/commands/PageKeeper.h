@@ -37,8 +37,9 @@ private:
     ClusterStatePtr m_state;
     std::optional<UptimeSpan> m_present;
     std::vector<MaintenanceWindow> m_maintenance;
-    bool m_isOutdated = false;               ///< there was news during the writing
-                                             // What this watch saw, in case that no history has it.
+    bool m_isOutdated = false; ///< there was news during the writing
+
+    // What this watch saw, in case that no history has it.
     std::map<qint64, UptimeSpan> m_spans;    ///< by start
     std::map<QString, Incident> m_incidents; ///< by key
     std::unique_ptr<Timer> m_timer;

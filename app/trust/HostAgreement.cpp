@@ -60,6 +60,11 @@ std::vector<HostMachine> machinesWithSsh(const ClusterFile &file)
     return machines;
 }
 
+bool dependsOnSsh(const ClusterFile &file)
+{
+    return file.extras->recorder || !file.jumpHost.isEmpty() || !machinesWithSsh(file).empty();
+}
+
 SshAccess::IsAgreed agreedCommands(const Agreements &agreements)
 {
     return [&agreements](const HostMachine &machine, const HostCommand &command) {

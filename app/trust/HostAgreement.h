@@ -12,6 +12,9 @@ namespace rollcall {
 /// The nodes' machines to which the file allows ssh, then the proxy's.
 std::vector<HostMachine> machinesWithSsh(const ClusterFile &file);
 
+/// Whether a window may see more than a service beside it, which has no ssh agent and asks no recorder.
+bool dependsOnSsh(const ClusterFile &file);
+
 /// What a person agrees to before anything runs on this machine: exactly these commands, as this user, on this way.
 /// A new or changed command asks again; the others stay agreed.
 Agreement agreementOn(const HostMachine &machine);

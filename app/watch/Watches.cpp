@@ -158,6 +158,8 @@ void Watches::startFetch(Entry &entry, const ClusterFile &file)
 {
     if (!entry.history)
         return;
+    if (entry.handover)
+        entry.handover->setLeading(dependsOnSsh(file));
     entry.fetch.reset();
     entry.history->setFetchNote({});
     const auto &recorder = file.extras->recorder;

@@ -99,6 +99,20 @@ TEST_F(OutboxTest, AnotherProcessTakesOverWithoutRepeating)
     EXPECT_GE(got.at(1)["durationSeconds"_L1].toInt(), 64);
 }
 
+TEST_F(OutboxTest, TheProcessThatSeesMoreGetsTheTurn)
+{
+    cluster.breakDown(1);
+    run(10s);
+    start();
+    outboxes[1]->setPreferred(true);
+    run(15s);
+    EXPECT_TRUE(outboxes[1]->owesMessages() && !outboxes[0]->owesMessages());
+    outboxes.pop_back();
+    mend();
+    run(60s);
+    EXPECT_EQ(events(), u"opened resolved"_s);
+}
+
 TEST_F(OutboxTest, AProblemThatSpreadsEndsWithItsLastNode)
 {
     cluster.breakDown(1);

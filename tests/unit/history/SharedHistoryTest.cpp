@@ -176,7 +176,7 @@ protected:
     {
         Copy(SharedHistory &test, const QString &name, Role role)
             : history(test.folder.filePath(name), *test.file, test.clock),
-              handover(history, test.clock, role),
+              handover(history, role == Role::Window ? test.windowClock : test.clock, role),
               startedAt(test.clock.utc())
         {
             EXPECT_TRUE(waitFor([this] { return history.isLoaded(); }));
@@ -222,6 +222,8 @@ protected:
     void tick(Milliseconds step)
     {
         clock.advance(step);
+        if (!isWindowSuspended)
+            windowClock.advance(step);
         ClusterState state;
         for (int i = 0; i < 2; ++i) {
             auto target = std::make_shared<TargetState>();
@@ -269,6 +271,8 @@ protected:
     test::FakeClock clock;
     std::shared_ptr<ClusterFile> file = std::make_shared<ClusterFile>();
     QDateTime downSince;
+    test::FakeClock windowClock; ///< of its handover
+    bool isWindowSuspended = false;
     std::unique_ptr<Copy> service;
     std::unique_ptr<Copy> window;
 };
@@ -332,6 +336,34 @@ TEST_F(SharedHistory, AFollowingWindowAnnouncesIncidentsAndLeavesNoGapInTheirNum
     EXPECT_EQ(opened, 2);
     EXPECT_EQ(closed, (std::vector<qint64>{1, 2}));
     EXPECT_EQ(incidents(*window).size(), 2U);
+}
+
+TEST_F(SharedHistory, AWindowThatSeesMoreWritesUnlessItIsSuspended)
+{
+    service = std::make_unique<Copy>(*this, u"h"_s, Role::Service);
+    pass(false);
+    window = std::make_unique<Copy>(*this, u"h"_s, Role::Window);
+    window->handover.setLeading(true);
+    const auto leads = [&] { return window->history.isWriter() && !service->history.isWriter(); };
+    pass(false);
+    ASSERT_TRUE(comesTo(leads));
+    pass(true);
+
+    isWindowSuspended = window->isAsleep = true;
+    ASSERT_TRUE(comesTo([&] { return service->history.isWriter(); }));
+    for (const bool isDown : {false, true, false})
+        pass(isDown);
+    const std::vector<Incident> meanwhile = incidents(*service);
+    ASSERT_EQ(meanwhile.size(), 2U);
+
+    isWindowSuspended = window->isAsleep = false;
+    pass(false);
+    ASSERT_TRUE(comesTo(leads));
+    pass(false);
+    EXPECT_TRUE(incidents(*window) == meanwhile);
+    pass(true);
+    EXPECT_EQ(incidents(*window).size(), 3U);
+    EXPECT_EQ(service->history.troubles() + window->history.troubles(), QStringList());
 }
 
 TEST_F(SharedHistory, AWindowCanAcknowledgeWhatOnlyTheServiceSees)
