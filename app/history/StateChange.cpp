@@ -122,6 +122,11 @@ std::vector<Finding> findingsFrom(const QJsonArray &array, ClusterFile &file, bo
                 file.nodes.emplace_back().name = name;
             }
         }
+        // 0.4.0 and earlier did not store this.
+        const bool isOfProxy =
+            json.value("proxy"_L1).toBool(finding.targets.empty() && codeFamilies[std::size_t(*code)] == Family::Proxy);
+        if (file.hasProxy() && isOfProxy && std::ranges::count(finding.targets, file.proxyId()) == 0)
+            finding.targets.push_back(file.proxyId());
         if (file.kubernetes && json.value("kubernetes"_L1).toBool())
             finding.targets.push_back(file.workloadId());
         for (std::size_t i = 0; i < file.database.servers.size(); ++i) {
@@ -145,8 +150,12 @@ int StateChange::nodesIn(State of) const
 QByteArray outlineToBytes(const ClusterState &state, const Redaction &redaction)
 {
     QJsonArray findings;
-    for (const Finding &finding : state.findings)
-        findings.append(toJson(*state.file, finding));
+    for (const Finding &finding : state.findings) {
+        QJsonObject json = toJson(*state.file, finding);
+        if (std::ranges::any_of(finding.targets, [&state](TargetId id) { return state.file->isProxy(id); }))
+            json.insert(u"proxy"_s, true);
+        findings.append(json);
+    }
     QJsonArray targets;
     for (const TargetStatePtr &target : state.targets)
         targets.append(targetOutline(*target));

@@ -71,7 +71,10 @@ void LiveTimeline::select(ClusterKey cluster)
 
 Milliseconds LiveTimeline::shortestGap() const
 {
-    return std::max<Milliseconds>(RecordingReader::ShortestGap, 2 * m_live.state(m_cluster)->file->interval);
+    const auto file = m_live.state(m_cluster)->file;
+    if (m_history && m_history->answerFetch()) // the recorder may have seen an incident in a short one, too
+        return std::max<Milliseconds>(std::chrono::seconds(20), 2 * file->interval + file->timeout);
+    return std::max<Milliseconds>(RecordingReader::ShortestGap, 2 * file->interval);
 }
 
 /// Only reads the recording again if a gap may have begun or ended.

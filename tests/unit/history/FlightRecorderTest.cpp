@@ -3,6 +3,7 @@
 #include "history/recording/FlightRecorder.h"
 
 #include "history/ClusterHistory.h"
+#include "redaction/Redaction.h"
 #include "support/FakeClock.h"
 #include "support/WaitFor.h"
 
@@ -59,6 +60,19 @@ protected:
     std::shared_ptr<const ClusterFile> file = std::make_shared<const ClusterFile>();
     QObject context;
 };
+
+TEST(StoredOutline, AFindingKeepsItsProxy)
+{
+    StateChange change;
+    OutlineReader().read(R"({"targets": [{"name": "app1"}, {"name": "proxy", "proxy": true}],
+                             "findings": [{"code": "proxy.unreachable", "severity": "critical"}]})",
+                         State::Critical, change);
+    ClusterState state = *change.state;
+    EXPECT_TRUE(state.file->isProxy(state.findings.at(0).targets.at(0)));
+    state.findings[0].code = Code::AnswerSlow;
+    OutlineReader().read(outlineToBytes(state, Redaction()), State::Critical, change);
+    EXPECT_TRUE(state.file->isProxy(change.state->findings.at(0).targets.at(0)));
+}
 
 TEST_F(FlightRecorderTest, SetsADamagedFileAsideAndSaysSo)
 {
