@@ -220,7 +220,12 @@ void LogAlarms::take(LogIndex index, const QStringList &whole, const LogExcuses 
     Alarms before = std::exchange(m_alarms, {});
     std::vector<std::pair<QString, qint64>> over;
     for (const LogJudgement judgement = judgeLog(index, known); const LogFinding &finding : judgement.findings) {
-        if (finding.severity == Severity::Info)
+        // The watch has seen these nodes go away, and has told of it unless it was planned.
+        const auto wasSeen = [&](const auto &each) {
+            return each.second.last <= excuses.nodes.value(index.nodes[each.first]);
+        };
+        if (finding.severity == Severity::Info ||
+            (finding.code == Code::LogEndedSuddenly && std::ranges::all_of(finding.nodes, wasSeen)))
             continue;
         const qint64 silence = now - finding.all.last;
         if (finding.isOver && silence >= longestPause(index, finding))

@@ -109,6 +109,22 @@ TEST_F(StandingLog, FailedRequestsNameTheirActivityWhateverTheCause)
     EXPECT_EQ(userImpactOf(*m_watch->state(), Wording()).text, u"Uploads fail."_s);
 }
 
+TEST_F(StandingLog, SuddenEndsAreNewsOnlyIfTheyWereNotPlanned)
+{
+    begin(10s);
+    for (const bool isPlanned : {true, false}) {
+        for (int i = 0; i < 3; ++i) {
+            if (isPlanned)
+                m_watch->expect({.works = {{u"app1"_s, m_clock.utc().addSecs(40)}}});
+            pass(20s);
+            pass(5s, R"("level":"info","msg":"Server is initializing...")");
+            pass(5s, R"("level":"info","msg":"Server is listening on [::]:8065")");
+            pass(6min, R"("level":"info","msg":"Job is complete")");
+        }
+        EXPECT_EQ(m_said.join(u'|').contains(u"without shutting down"), !isPlanned) << qPrintable(m_said.join(u'|'));
+    }
+}
+
 TEST_F(StandingLog, MailFailsUntilOneIsSent)
 {
     begin();
