@@ -23180,10 +23180,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
 <context>
     <name>rollcall::SharedPlans</name>
     <message>
-        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
-        <translation>Wartungen, Bestätigungen und geführte Schritte erreichen den Rekorder %1 nicht. Er alarmiert also möglicherweise trotzdem. %2</translation>
-    </message>
-    <message>
         <source>Give your consent on the board, or with rollcall trust.</source>
         <translation>Stimmen Sie in der Übersicht oder mit rollcall trust zu.</translation>
     </message>
@@ -23214,6 +23210,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
         <translation>%1 hat auf diesem Cluster „%2“ begonnen und ist bei „%3“. Sprechen Sie sich ab, bevor Sie etwas ändern.</translation>
+    </message>
+    <message>
+        <source>Changes to maintenance, acknowledgements and guided steps do not reach the recorder %1. It may still send alerts, or keep holding them back. %2</source>
+        <translation>Änderungen an Wartungen, Bestätigungen und geführten Schritten erreichen den Rekorder %1 nicht. Er alarmiert womöglich trotzdem oder hält Alarme weiter zurück. %2</translation>
     </message>
 </context>
 <context>

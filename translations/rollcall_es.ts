@@ -23180,10 +23180,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
 <context>
     <name>rollcall::SharedPlans</name>
     <message>
-        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
-        <translation>Los mantenimientos, los reconocimientos y los pasos guiados no llegan al grabador %1, así que puede seguir enviando alertas. %2</translation>
-    </message>
-    <message>
         <source>Give your consent on the board, or with rollcall trust.</source>
         <translation>Dé su consentimiento en el panel o con rollcall trust.</translation>
     </message>
@@ -23214,6 +23210,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
         <translation>%1 ha iniciado «%2» en este clúster y va por «%3». Pónganse de acuerdo antes de cambiar nada.</translation>
+    </message>
+    <message>
+        <source>Changes to maintenance, acknowledgements and guided steps do not reach the recorder %1. It may still send alerts, or keep holding them back. %2</source>
+        <translation>Los cambios en mantenimientos, reconocimientos y pasos guiados no llegan al grabador %1. Puede que siga enviando alertas o reteniéndolas. %2</translation>
     </message>
 </context>
 <context>

@@ -23180,10 +23180,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
 <context>
     <name>rollcall::SharedPlans</name>
     <message>
-        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
-        <translation>Les maintenances, les acquittements et les étapes guidées ne parviennent pas à l’enregistreur %1, qui risque donc d’alerter quand même. %2</translation>
-    </message>
-    <message>
         <source>Give your consent on the board, or with rollcall trust.</source>
         <translation>Donnez votre accord sur le tableau de bord ou avec rollcall trust.</translation>
     </message>
@@ -23214,6 +23210,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
         <translation>%1 a lancé «&#xa0;%2&#xa0;» sur ce cluster et en est à «&#xa0;%3&#xa0;». Concertez-vous avant de modifier quoi que ce soit.</translation>
+    </message>
+    <message>
+        <source>Changes to maintenance, acknowledgements and guided steps do not reach the recorder %1. It may still send alerts, or keep holding them back. %2</source>
+        <translation>Les changements de maintenances, d’acquittements et d’étapes guidées ne parviennent pas à l’enregistreur %1. Il risque d’alerter quand même, ou de continuer à retenir les alertes. %2</translation>
     </message>
 </context>
 <context>

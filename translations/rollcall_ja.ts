@@ -22945,10 +22945,6 @@ No output: nothing since the last boot points to memory.</source>
 <context>
     <name>rollcall::SharedPlans</name>
     <message>
-        <source>Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send alerts. %2</source>
-        <translation>メンテナンス、確認済みの情報、ガイドの手順がレコーダー %1 に届かないため、アラートが送信される可能性があります。%2</translation>
-    </message>
-    <message>
         <source>Give your consent on the board, or with rollcall trust.</source>
         <translation>ボードまたは rollcall trust で同意してください。</translation>
     </message>
@@ -22979,6 +22975,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.</source>
         <translation>%1 がこのクラスターで「%2」を開始し、現在は「%3」を実施中です。変更する前に連絡を取ってください。</translation>
+    </message>
+    <message>
+        <source>Changes to maintenance, acknowledgements and guided steps do not reach the recorder %1. It may still send alerts, or keep holding them back. %2</source>
+        <translation>メンテナンス、確認済みの情報、ガイドの手順の変更がレコーダー %1 に届きません。アラートが送信されたり、抑止されたままになったりする可能性があります。%2</translation>
     </message>
 </context>
 <context>

@@ -98,6 +98,15 @@ void AlertLedger::introduce(const QJsonArray &waiting)
         });
 }
 
+void AlertLedger::handBack(const OtherSender &recorder)
+{
+    for (Told &told : m_told) {
+        if (!told.isLeft && !recorder.alerts.isEmpty() && told.current.code != Code::UpgradeHeld &&
+            recorder.alertOn(told.current, told.said.severity) == told.said.problem.value(u"id").toString())
+            m_hasChanged = told.isLeft = true;
+    }
+}
+
 QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
                              const QJsonObject &step, TimePoint now, const OtherSender &recorder)
 {
@@ -143,7 +152,8 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
             continue;
         Incident incident = track.incident;
         incident.acknowledgement = silences.acknowledgementOf(incident);
-        incident.isInMaintenance = isMaintained(silences.maintenance, incident.targets, state->utc);
+        incident.isInMaintenance =
+            isMaintained(silences.maintenance, incident.targets, state->utc, incident.openedAt, state->file->interval);
         const Milliseconds age(incident.first ? std::abs(incident.first->at.msecsTo(state->utc)) : 0);
         const bool isSettled =
             !problem || now >= (m_settledAt[incident.key] =

@@ -32,6 +32,9 @@ public:
     /// The receiver is another one. It gets an update on each open problem that none of `waiting` is about.
     void introduce(const QJsonArray &waiting);
 
+    /// Leaves to the recorder the alerts that both have opened, so that neither ends what the other holds open.
+    void handBack(const OtherSender &recorder);
+
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
     QJsonArray take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
                     const QJsonObject &step, TimePoint now, const OtherSender &recorder = {});

@@ -87,6 +87,8 @@ void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, cons
             load({});
     }
     if (m_ledger && (!m_mustVisit || isDiskStuck)) {
+        if (m_queue.isEmpty()) // or an opening could arrive after the recorder's ending
+            m_ledger->handBack(recorder);
         const QJsonArray alerts = m_ledger->take(state, incidents, silences, step, now, recorder);
         for (const QJsonValue alert : alerts) {
             if (isMeantFor(m_access, alert.toObject()))

@@ -64,10 +64,9 @@ void GuideFollow::warnOfOthers()
 {
     if (m_awaitsRecorder || m_isFinished)
         return;
-    const QStringList before =
-        std::exchange(m_warnings, m_plans.procedures(m_options.session.language) << m_plans.trouble());
+    const QStringList before = std::exchange(m_warnings, m_plans.warnings(m_options.session.language));
     for (const QString &line : std::as_const(m_warnings)) {
-        if (!line.isEmpty() && !before.contains(line))
+        if (!before.contains(line))
             complain(m_terminal.errors, line);
     }
 }

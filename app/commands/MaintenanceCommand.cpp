@@ -19,7 +19,7 @@ namespace rollcall {
 OptionRows MaintenanceCommand::options()
 {
     return {{"for"_L1, "DURATION"_L1, "begin a window of this length now, such as 30m; at most 30d"_L1},
-            {"end"_L1, {}, "end the windows that are running"_L1},
+            {"end"_L1, {}, "end your running windows, or else the one that began last"_L1},
             {"node"_L1, "NAME"_L1, "only this node, the proxy or a database server; can be repeated"_L1},
             {"reason"_L1, "TEXT"_L1, "what is being done, for your colleagues"_L1},
             {"notice"_L1, "TEXT"_L1, "what users read at the top of the status page"_L1}};
@@ -77,6 +77,32 @@ bool MaintenanceCommand::isWanted(const MaintenanceWindow &window) const
             std::ranges::find_first_of(m_wish.nodes, window.targets) != m_wish.nodes.end());
 }
 
+/// Returns what remains of them.
+std::vector<MaintenanceWindow> MaintenanceCommand::endWindows(const QDateTime &now)
+{
+    // A pipeline may end on another machine than it began.
+    const bool hasOwn = std::ranges::count(m_shown, thisUser(), &MaintenanceWindow::by) > 0;
+    const std::vector<MaintenanceWindow> running = std::exchange(m_shown, {});
+    std::vector<MaintenanceWindow> parts;
+    for (MaintenanceWindow window : running) {
+        const auto span = window.next(now);
+        if (span && (hasOwn ? window.by == thisUser() : window.id == running.back().id)) {
+            std::ranges::move(endedEarly(window, now), std::back_inserter(parts));
+            m_shown.push_back(parts.back());
+            window.targets.removeIf([this](const QString &name) { return m_wish.nodes.contains(name); });
+            if (m_wish.nodes.isEmpty() || window.targets.isEmpty())
+                continue;
+            window.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
+            window.repeat = MaintenanceWindow::Repeat::Once;
+            window.from = now;
+            window.to = span->second;
+            parts.push_back(window);
+        }
+        m_shown.push_back(window);
+    }
+    return parts;
+}
+
 void MaintenanceCommand::act()
 {
     AlertSilences news;
@@ -92,10 +118,7 @@ void MaintenanceCommand::act()
                                        .notice = m_wish.notice,
                                        .by = thisUser()}};
     } else if (m_wish.ends) {
-        for (MaintenanceWindow &window : m_shown) {
-            std::ranges::move(endedEarly(window, now), std::back_inserter(news.maintenance));
-            window = news.maintenance.back();
-        }
+        news.maintenance = endWindows(now);
     }
     m_plans.add(news);
     m_plans.settle([this] { finish(); });
@@ -108,7 +131,7 @@ void MaintenanceCommand::print() const
     QString text;
     for (MaintenanceWindow window : m_shown) {
         std::tie(window.from, window.to) = window.next(now).value_or(std::pair(window.from, window.to));
-        const QString state = m_wish.ends ? u"ended"_s : window.from <= now ? u"running"_s : u"planned"_s;
+        const QString state = window.to <= now ? u"ended"_s : window.from <= now ? u"running"_s : u"planned"_s;
         QJsonObject json = toJson(window);
         json[u"state"] = state;
         all.append(json);
@@ -119,7 +142,7 @@ void MaintenanceCommand::print() const
                                                              : u", %1"_s.arg(json.value(u"repeat").toString()),
             window.targets.isEmpty() ? u"the whole cluster"_s : plainText(window.targets.join(u", ")),
             plainText(window.reason, 400), window.by.isEmpty() ? QString() : u" (%1)"_s.arg(plainText(window.by)));
-        if (!window.notice.isEmpty() && !m_wish.ends)
+        if (!window.notice.isEmpty() && now < window.to)
             text += u"         Notice for users: %1\n"_s.arg(plainText(window.notice, 400));
     }
     if (m_invocation.isJson)

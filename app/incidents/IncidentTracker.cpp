@@ -311,7 +311,8 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
     }
     incident.cause = 0;
     incident.wasAllSilent |= m_leavesSilence && isAllSilent(state);
-    incident.isInMaintenance = isMaintained(m_windows, incident.targets, state.utc);
+    incident.isInMaintenance =
+        isMaintained(m_windows, incident.targets, state.utc, incident.openedAt, state.file->interval);
     if (state.activities && isOfFailedRequests(incident.code) && !problem.activities().isEmpty())
         incident.usual = state.activities->memory;
     if (!isTold || (m_watchedAt < m_staleUntil && !incident.problem.isEmpty() &&

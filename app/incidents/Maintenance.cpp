@@ -55,6 +55,16 @@ bool isMaintained(const std::vector<MaintenanceWindow> &windows, const QStringLi
     });
 }
 
+bool isMaintained(const std::vector<MaintenanceWindow> &windows, const QStringList &targets, const QDateTime &now,
+                  const QDateTime &since, std::chrono::milliseconds interval)
+{
+    return isMaintained(windows, targets, now) || std::ranges::any_of(windows, [&](const MaintenanceWindow &each) {
+               const auto last = each.next(now.addMSecs(-2 * interval.count()));
+               return last && last->second <= now && since < last->second &&
+                      isMaintained(windows, targets, last->second.addMSecs(-1));
+           });
+}
+
 QJsonObject toJson(const MaintenanceWindow &window)
 {
     return {{u"id"_s, window.id},

@@ -37,6 +37,11 @@ struct MaintenanceWindow
 /// Whether the windows cover all these targets; without any, the cluster as a whole.
 bool isMaintained(const std::vector<MaintenanceWindow> &windows, const QStringList &targets, const QDateTime &now);
 
+/// The same for what began at `since`. A window that it began in lasts two intervals longer, because whoever ends the
+/// work knows of the recovery before a watch does.
+bool isMaintained(const std::vector<MaintenanceWindow> &windows, const QStringList &targets, const QDateTime &now,
+                  const QDateTime &since, std::chrono::milliseconds interval);
+
 QJsonObject toJson(const MaintenanceWindow &window);
 std::optional<MaintenanceWindow> maintenanceFrom(const QJsonObject &json);
 

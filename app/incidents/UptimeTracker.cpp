@@ -62,7 +62,10 @@ void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
     QStringList nodes;
     if (!maintenance.empty())
         std::ranges::transform(state.file->nodes, std::back_inserter(nodes), &Node::name);
-    now.isPlanned = isAnnounced || isMaintained(maintenance, nodes, state.utc);
+    now.isPlanned =
+        isAnnounced || isMaintained(maintenance, nodes, state.utc) ||
+        (m_current && m_current->isPlanned && userImpactOf(stableOf(state)).isFelt() &&
+         isMaintained(maintenance, nodes, state.utc, QDateTime::fromSecsSinceEpoch(0), state.file->interval));
     if (!m_current || !isUnbroken) {
         m_current = now;
         m_resumedAt = now.to;

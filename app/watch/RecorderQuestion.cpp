@@ -89,7 +89,7 @@ QString RecorderQuestion::faultOfExit(int status, const QByteArray &output, cons
     if (failure.text.isEmpty() || output.contains(HistoryExcerpt::Start))
         return tr("The transfer was cut off, and will be tried again.");
     if (status == SshFailed)
-        return tr("ssh failed: %1").arg(failure.text);
+        return tr("ssh failed: %1").arg(failure.text.mid(failure.text.startsWith(u"ssh: ") ? 5 : 0));
     return tr("It answered: %1").arg(Wording::plain(QString::fromUtf8(errors.trimmed().split('\n').last()), 300));
 }
 

@@ -294,7 +294,7 @@ TEST_F(IncidentsPageTest, KeepsAMaintenanceWindow)
     clock.advance(std::chrono::seconds(5));
     dialog->findChild<QPushButton *>(u"removeWindow"_s)->click();
     ASSERT_EQ(windows->count(), 1);
-    EXPECT_TRUE(windows->item(0)->text().endsWith(u"new kernel"));
+    EXPECT_TRUE(windows->item(0)->text().contains(u"new kernel"));
     EXPECT_EQ(history->maintenance().at(1).to, clock.utc());
     EXPECT_EQ(windows->currentRow(), 0);
 }

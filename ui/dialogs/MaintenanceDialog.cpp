@@ -3,6 +3,7 @@
 #include "ui/dialogs/MaintenanceDialog.h"
 
 #include "alerts/sharing/AlertSilences.h"
+#include "base/PlainText.h"
 #include "guide/rollout/SharedWork.h"
 #include "history/ClusterHistory.h"
 #include "ui/dialogs/DialogLayout.h"
@@ -128,8 +129,11 @@ void MaintenanceDialog::showWindows()
     const QDateTime now = m_history->utc();
     m_windows = m_history->maintenance();
     std::erase_if(m_windows, [&now](const MaintenanceWindow &each) { return !each.next(now); });
-    for (const MaintenanceWindow &window : m_windows)
-        m_list->addItem(IncidentsModel::window(window, now));
+    for (const MaintenanceWindow &window : m_windows) {
+        QStringList parts{IncidentsModel::window(window, now), plainText(window.by), plainText(window.notice, 400)};
+        parts.removeAll(QString());
+        m_list->addItem(parts.join(u" · "));
+    }
     m_list->setCurrentRow(std::clamp(row, 0, std::max(0, m_list->count() - 1))); // stays -1 for an empty list
     m_remove->setEnabled(m_list->currentRow() >= 0);
     m_remove->setVisible(!m_windows.empty());

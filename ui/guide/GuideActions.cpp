@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does on the guide page.
+#include "alerts/ClusterAlerts.h"
 #include "guide/plan/Disruption.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
@@ -134,6 +135,8 @@ void GuidePage::start()
                                    .text = answers.join(u'\n') + u"\n\n"_s + guide_words::text(m_draft.steps()->title),
                                    .confirm = tr("&Start"),
                                    .typed = isProduction ? file.name : QString()};
+    if (ClusterAlerts *alerts = m_cluster.alerts())
+        question.text = (alerts->plans().warnings(words::wording().language()) << question.text).join(u"\n\n");
     Prompts::Confirmation::Section warnings{tr("Warnings"), {}};
     for (const Check &check : outline.checks) {
         if (check.result == Check::Result::Fail)

@@ -280,8 +280,7 @@ void GuidePage::refresh()
     showControls();
     QStringList notices = running ? running->troubles() : QStringList();
     if (ClusterAlerts *alerts = isOver ? nullptr : m_cluster.alerts())
-        notices << alerts->plans().procedures(words::wording().language()) << alerts->plans().trouble();
-    notices.removeAll(QString());
+        notices << alerts->plans().warnings(words::wording().language());
     m_notices->setNotices(notices);
 
     if (!isOpen) {

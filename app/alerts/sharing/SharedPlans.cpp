@@ -128,8 +128,8 @@ QString SharedPlans::trouble() const
     if (!m_agreements || !m_file || !m_file->extras->recorder)
         return {};
     const auto because = [this](const QString &reason) {
-        return tr("Maintenance, acknowledgements and guided steps do not reach the recorder %1, so it may still send "
-                  "alerts. %2")
+        return tr("Changes to maintenance, acknowledgements and guided steps do not reach the recorder %1. It may "
+                  "still send alerts, or keep holding them back. %2")
             .arg(m_file->extras->recorder->ssh, reason);
     };
     if (!m_link)
@@ -173,6 +173,13 @@ QStringList SharedPlans::procedures(const Wording::Language &language) const
                     : tr("%1 has begun “%2” on this cluster, and is at “%3”. Talk to them before you change anything.")
                           .arg(by, text(u"title"), text(u"step")));
     }
+    return lines;
+}
+
+QStringList SharedPlans::warnings(const Wording::Language &language) const
+{
+    QStringList lines = procedures(language) << trouble();
+    lines.removeAll(QString());
     return lines;
 }
 

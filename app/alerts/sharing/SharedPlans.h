@@ -47,6 +47,9 @@ public:
     /// A warning for each procedure on another computer.
     QStringList procedures(const Wording::Language &language) const;
 
+    /// Those and trouble(), for whoever is about to take a step.
+    QStringList warnings(const Wording::Language &language) const;
+
 Q_SIGNALS:
     void changed();
 

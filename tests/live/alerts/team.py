@@ -158,6 +158,14 @@ class Team(Site):
         self.assertGreaterEqual(self.hook.got[0]['at'][:19], ended['to'][:19])
         self.assertIn('No maintenance', self.ask('first', 'maintenance', 'chat'))
 
+    def test_a_script_ends_only_its_own_maintenance_of_that_node(self):
+        self.ask('first', 'maintenance', 'chat', '--for', '1h', '--node', 'node1', '--node', 'node2')
+        self.ask('second', 'maintenance', 'chat', '--for', '1h', '--node', 'node1')
+        self.ask('first', 'maintenance', 'chat', '--end', '--node', 'node1')
+        left = json.loads(self.ask('there', 'maintenance', 'chat', '--json'))['maintenance']
+        self.assertEqual([(each['by'].split('@')[0], each['targets']) for each in left],
+                         [('second', ['node1']), ('first', ['node2'])])
+
     def test_a_second_procedure_and_an_untold_recorder_are_warned_of_first(self):
         def opening_of(home):
             guide = self.start(home, 'guide', 'chat', 'restart', 'node1', '--follow')

@@ -523,6 +523,16 @@ TEST_F(OneSender, AShortFaultWhileTheRecorderDiesIsSent)
     EXPECT_EQ(events(), u"opened resolved"_s);
 }
 
+TEST_F(OneSender, WhatBothOpenedIsEndedByTheRecorder)
+{
+    cluster.breakDown(1);
+    run(10s);
+    runBoth(20s);
+    mend();
+    runBoth(60s);
+    EXPECT_EQ(events(), u"opened opened resolved"_s);
+}
+
 TEST_F(OneSender, AHoldAndAWaitingStepAreSentAtOnce)
 {
     isBlind = true;
@@ -554,24 +564,6 @@ TEST_F(OneSender, ASuspendedOrRefusedRecorderServesNothing)
     runBoth(20s);
     EXPECT_EQ(recorder.presence, None);
     EXPECT_TRUE(outboxes[0]->owesMessages());
-}
-
-TEST(OtherSender, AnEffectStandsForItsCauseButNotForAnotherFault)
-{
-    Incident down;
-    down.targets = QStringList{u"app1"_s};
-    down.problem[u"activities"] = QJsonArray{u"post"_s};
-    const auto toldAs = [&down](const QString &severity, const QString &cause) {
-        const QJsonObject alert{{u"id"_s, u"7"_s},
-                                {u"severity"_s, severity},
-                                {u"causes"_s, QJsonArray{cause}},
-                                {u"effects"_s, QJsonArray{u"post"_s}}};
-        return OtherSender{.alerts = QJsonArray{alert}}.alertOn(down, Severity::Critical).value_or(u"untold"_s);
-    };
-    EXPECT_EQ(toldAs(u"critical"_s, down.causes()[0].kin()), u"7"_s);
-    EXPECT_EQ(toldAs(u"warning"_s, down.causes()[0].kin()), u"untold"_s);
-    EXPECT_EQ(toldAs(u"critical"_s, u"post"_s), QString());
-    EXPECT_EQ(toldAs(u"critical"_s, TargetFault{.target = u"app2"_s}.kin()), u"untold"_s);
 }
 
 } // namespace

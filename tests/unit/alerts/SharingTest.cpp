@@ -197,6 +197,33 @@ TEST_F(Sharing, HistoriesShareNotesAndWindows)
     EXPECT_FALSE(other.plans.silences().acknowledgementOf(other.history.openIncidents().back()));
 }
 
+TEST(OtherSender, AnEffectStandsForItsCauseButNotForAnotherFault)
+{
+    Incident down;
+    down.targets = QStringList{u"app1"_s};
+    down.problem[u"activities"] = QJsonArray{u"post"_s};
+    const auto toldAs = [&down](const QString &severity, const QString &cause) {
+        const QJsonObject alert{{u"id"_s, u"7"_s},
+                                {u"severity"_s, severity},
+                                {u"causes"_s, QJsonArray{cause}},
+                                {u"effects"_s, QJsonArray{u"post"_s}}};
+        return OtherSender{.alerts = QJsonArray{alert}}.alertOn(down, Severity::Critical).value_or(u"untold"_s);
+    };
+    EXPECT_EQ(toldAs(u"critical"_s, down.causes()[0].kin()), u"7"_s);
+    EXPECT_EQ(toldAs(u"warning"_s, down.causes()[0].kin()), u"untold"_s);
+    EXPECT_EQ(toldAs(u"critical"_s, u"post"_s), QString());
+    EXPECT_EQ(toldAs(u"critical"_s, TargetFault{.target = u"app2"_s}.kin()), u"untold"_s);
+}
+
+TEST_F(Sharing, AWindowOutlastsItsEndOnlyForWhatBeganInIt)
+{
+    const std::vector all{window(u"w"_s)};
+    const QDateTime end = all[0].to;
+    EXPECT_TRUE(isMaintained(all, {}, end.addSecs(29), end.addSecs(-5), 15s));
+    EXPECT_FALSE(isMaintained(all, {}, end.addSecs(31), end.addSecs(-5), 15s));
+    EXPECT_FALSE(isMaintained(all, {}, end.addSecs(5), end.addSecs(1), 15s));
+}
+
 TEST(SharedLines, OnlyNewsTravelsInPiecesOfAnySize)
 {
     SharedLines one;
