@@ -414,7 +414,7 @@ TEST_F(OutboxTest, MaintenanceAndAcknowledgementsHoldItBack)
     known.evidence = cluster.findings.front().evidence;
     silences = AlertSilences::from(
         AlertSilences{{{u"1"_s, u"work"_s, {}, clock.utc().addSecs(50), clock.utc().addSecs(120)}}, {known}}.stored());
-    run(119s);
+    run(149s); // two intervals beyond its end
     EXPECT_EQ(events(), QString());
     run(6s);
     EXPECT_EQ(events(), u"opened"_s);

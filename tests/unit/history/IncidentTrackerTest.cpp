@@ -253,7 +253,7 @@ TEST_F(IncidentTrackerTest, MaintenanceKeepsItQuietAndTellsWhatIsLeftAfterwards)
     EXPECT_TRUE(opened[0].incident.isInMaintenance);
     EXPECT_FALSE(
         at(1, {finding(Code::NodeUnreachable, {2}), finding(Code::ProxyUnreachable, {3})})[0].incident.isInMaintenance);
-    const auto left = at(120, {finding(Code::NodeUnreachable, {2}), finding(Code::ProxyUnreachable, {3})});
+    const auto left = at(131, {finding(Code::NodeUnreachable, {2}), finding(Code::ProxyUnreachable, {3})});
     ASSERT_EQ(kinds(left), std::vector{Kind::Opened});
     EXPECT_FALSE(left[0].incident.isInMaintenance);
 }
