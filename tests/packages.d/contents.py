@@ -121,7 +121,7 @@ class Contents(unittest.TestCase):
         unit = {key: shlex.split(value) for key, value in re.findall(r'^(\w+)=(.*)', text, re.M)}
         os.makedirs('.config/rollcall/clusters', 0o700)
         Path('.config/rollcall/clusters/production.json').write_text(self.cluster)
-        run('bash', '-ec', help_commands()['Prepare'])
+        run('bash', '-ec', help_commands()['Set it up by hand'].strip().splitlines()[0])  # the rest needs systemd
         run(*unit['ExecStartPre'])
         with running(*unit['ExecStart']) as recorder:
             self.assertTrue(any('node2 is down' in line for line in recorder.stdout))

@@ -27,6 +27,8 @@ const std::vector<Place> &places()
     static const std::vector<Place> the{
         {u"[/%]rollcall-demo-[^/%]+[/%](token|gossip-key|(mi|database)-password|[a-z]+-token)$"_s,
          "the built-in cluster keeps its secrets where its cluster file says"},
+        {u"[/%]rollcall[/%]recorders[/%]chat[/%](secrets|copies)[/%]keychain-[^/%]+$"_s,
+         "Setup gives the recorder its secrets as private files"},
     };
     return the;
 }

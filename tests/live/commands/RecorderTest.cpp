@@ -97,15 +97,18 @@ TEST_F(Recorder, AnOutageThatOnlyItSawStandsOnceAfterKillsOnBothSides)
     demo.say("fault node-crash:node2");
     ASSERT_TRUE(waitUntil([&] { return !crashes(u"there"_s).empty(); }));
     const qint64 during = now();
-    service.out.clear();
     demo.say("mend");
-    ASSERT_TRUE(waitUntil([&] { return service.out.contains("healthy") && hasWatched(u"there"_s, during); }));
+    ASSERT_TRUE(waitUntil([&] {
+        return std::ranges::count(crashes(u"there"_s), false, &Incident::isOngoing) == 1 &&
+               hasWatched(u"there"_s, during);
+    }));
     ASSERT_EQ(Program({u"trust"_s, ownFile}, homeOf(u"here"_s)).status(), 0);
 
     const QStringList desktop = homeOf(u"here"_s) << u"QT_QPA_PLATFORM=offscreen"_s
                                                   << u"PATH=%1:%2"_s.arg(sshd.path({}), qEnvironmentVariable("PATH"));
     const auto isHalfway = [this] { return QFile::remove(sshd.path(u"halfway"_s)); };
-    install(realProgram + " | head -c 2000; touch halfway; sleep 120");
+    install("[ $1 = history ] || exec " + realProgram + '\n' + realProgram +
+            " | head -c 2000; touch halfway; sleep 120");
     Program killed({ownFile}, desktop);
     ASSERT_TRUE(waitUntil(isHalfway)) << killed.errors.toStdString();
     killed.process.kill();

@@ -99,7 +99,7 @@ protected:
         return copy;
     }
 
-    QTemporaryDir machine{u"/tmp/recorder-XXXXXX"_s}; ///< not kept, because it is meant to hold the secrets
+    QTemporaryDir machine{u"/tmp/recorder-XXXXXX"_s};
     QString home = machine.path();
     QString copied = home + u"/.config/rollcall/clusters/chat.json";
     QString page = home + u"/the team's status.html";
