@@ -118,7 +118,8 @@ TEST(Commands, CheckPrintsTheVerdictAndALineForEachNodeAndFinding)
     EXPECT_THAT(lines[0].toStdString(), testing::StartsWith("OK: "));
     EXPECT_THAT(lines[3].toStdString(), testing::StartsWith("  ok        node1  10.11.15, "));
     EXPECT_THAT(lines[6].toStdString(), testing::StartsWith("  ok        proxy"));
-    EXPECT_THAT(lines[7].toStdString(), testing::StartsWith("  ok        db1    primary, 16.4, "));
+    EXPECT_THAT(lines[7].toStdString(),
+                testing::StartsWith("  ok        db1    primary, 16.4")); // may take no virtual time
     EXPECT_THAT(lines[8].toStdString(), testing::StartsWith("  ok        db2    replica, "));
     EXPECT_EQ(lines[10], "What users do:");
     EXPECT_THAT(lines[11].toStdString(), testing::HasSubstr("Working: "));
