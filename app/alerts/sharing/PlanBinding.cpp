@@ -46,7 +46,14 @@ void PlanBinding::align()
             own.removed << window.id;
     }
     m_plans.add(own);
-    m_given = m_plans.silences().maintenance;
+    // What is too old to be shared stays in the history, for its reports.
+    m_given.clear();
+    std::ranges::copy_if(own.maintenance, std::back_inserter(m_given),
+                         [&all = m_plans.silences()](const MaintenanceWindow &each) {
+                             return !all.removed.contains(each.id) &&
+                                    std::ranges::count(all.maintenance, each.id, &MaintenanceWindow::id) == 0;
+                         });
+    std::ranges::copy(m_plans.silences().maintenance, std::back_inserter(m_given));
     if (m_given != m_history->maintenance())
         m_history->setMaintenance(m_given);
     for (const Incident &incident : own.acknowledged) {

@@ -197,6 +197,16 @@ TEST_F(Sharing, HistoriesShareNotesAndWindows)
     EXPECT_FALSE(other.plans.silences().acknowledgementOf(other.history.openIncidents().back()));
 }
 
+TEST_F(Sharing, AHistoryKeepsWhatIsTooOldToShare)
+{
+    Process one = processOf(u"one"_s);
+    run({&one});
+    one.history.setMaintenance({{u"w"_s, u"kernel"_s, {}, clock.utc().addDays(-200), clock.utc().addDays(-199)}});
+    run({&one});
+    EXPECT_TRUE(one.plans.silences().maintenance.empty());
+    EXPECT_EQ(one.history.maintenance().size(), 1U);
+}
+
 TEST(OtherSender, AnEffectStandsForItsCauseButNotForAnotherFault)
 {
     Incident down;
