@@ -150,6 +150,7 @@ class Installed(unittest.TestCase):
         self.check_roots()
         self.check_service()
         self.follow('Remove the archive')
+        self.machine.run('rm jump.json')
         self.check_no_trace()
 
     def check_licences(self, prefix):
