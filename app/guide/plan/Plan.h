@@ -5,6 +5,7 @@
 #include "audit/Check.h"
 #include "guide/plan/PlanInput.h"
 #include "guide/plan/PlanReason.h"
+#include "trial/TrialResult.h"
 
 namespace rollcall {
 
@@ -60,6 +61,8 @@ struct Plan
     std::vector<PlanNote> changelog; ///< what only the changelogs say, sorted likewise
     QDate asOf;                      ///< when the data was true
     QString source;                  ///< where it comes from
+    /// Of the first stage, from this cluster's schema. It may have failed.
+    std::optional<TrialResult> trial;
 };
 
 /// Pure: the same input gives the same plan. `data` is that of the input's product.
