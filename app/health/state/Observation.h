@@ -225,6 +225,7 @@ struct SchemaFact
     /// Numbers of the applied migrations, ascending; empty: not listed. A product's branches skip numbers, so the
     /// highest one alone does not show which were applied.
     std::vector<int> migrations = {};
+    QString name = {}; ///< of the highest, since releases give one number to different migrations; empty: not listed
     bool operator==(const SchemaFact &) const = default;
 };
 

@@ -138,8 +138,9 @@ void each(LicenseFact &fact, Change &change)
 template <class Change>
 void each(SchemaFact &fact, Change &change)
 {
-    auto &[version, migrations] = fact; // numbers hold no secret
+    auto &[version, migrations, name] = fact; // numbers hold no secret
     change(version);
+    change(name);
 }
 
 template <class Change>

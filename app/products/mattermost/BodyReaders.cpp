@@ -223,20 +223,26 @@ Reading readSchemaVersion(const QByteArray &body)
     if (!parsed)
         return Reading::malformed(parsed.error().message);
     std::vector<int> migrations;
+    qint64 highest = -1;
+    QJsonObject newest;
     for (const auto &value : parsed.value()) {
         const std::optional<qint64> version = json::integer(value.toObject(), "version"_L1);
-        if (version && *version >= 0 && *version <= std::numeric_limits<int>::max())
-            migrations.push_back(static_cast<int>(*version));
+        if (!version || *version < 0 || *version > std::numeric_limits<int>::max())
+            continue;
+        migrations.push_back(static_cast<int>(*version));
+        if (*version > highest) {
+            highest = *version;
+            newest = value.toObject();
+        }
     }
     if (migrations.empty() && !parsed.value().isEmpty())
         return Reading::malformed(u"no migration has a `version`"_s);
     std::sort(migrations.begin(), migrations.end());
     migrations.erase(std::unique(migrations.begin(), migrations.end()), migrations.end());
     Reading reading;
-    if (!migrations.empty()) {
-        const QString newest = QString::number(migrations.back());
-        reading.facts.emplace_back(SchemaFact{newest, std::move(migrations)});
-    }
+    if (!migrations.empty())
+        reading.facts.emplace_back(
+            SchemaFact{QString::number(highest), std::move(migrations), field(newest, "name"_L1)});
     return reading;
 }
 
