@@ -17,6 +17,7 @@
 #include "commands/NotifyCommand.h"
 #include "commands/PlainManual.h"
 #include "commands/PlainReport.h"
+#include "commands/ReleasesCommand.h"
 #include "commands/ReplayCommand.h"
 #include "commands/ReportCommand.h"
 #include "commands/ShareCommand.h"
@@ -138,6 +139,18 @@ constexpr std::array Commands{
                    "With --verify: 0 intact, 2 changed. With --open: that of the worst finding.\n"_L1,
                .examples = {{{"Collect a bundle"_L1, "bundle production.json -o bundle.zip"_L1},
                              {"Show the findings in it"_L1, "bundle --open bundle.zip"_L1}}}},
+    CommandRow{.name = "releases"_L1,
+               .options = ReleasesCommand::options,
+               .read = ReleasesCommand::readArguments,
+               .usage = "releases [--update]"_L1,
+               .summary = "List Mattermost's releases, or look for newer ones"_L1,
+               .details =
+                   "Only --update makes a connection. It changes no upgrade note, checksum or download address.\n"
+                   "ROLLCALL_RELEASE_FEED is the default of --feed, and applies to the window too.\n"
+                   "It was tested against a stand-in, never against endoflife.date itself.\n\n"
+                   "Exit status: 0 listed, 3 the update failed and changed nothing.\n"_L1,
+               .examples = {{{"List the supported releases"_L1, "releases"_L1},
+                             {"Print all of them as JSON"_L1, "releases --json"_L1}}}},
     CommandRow{
         .name = "logs"_L1,
         .options = LogsCommand::options,

@@ -20,6 +20,31 @@ QString dateText(const QDate &date)
     return date.toString(Qt::ISODate);
 }
 
+/// The feed renews the versions, but not the notes.
+std::optional<PlanReason> ageOf(const UpgradeData &data, const QDate &today)
+{
+    constexpr int ReleaseCycle = 45; // days
+    const qint64 days = data.asOf.daysTo(today);
+    if (days <= ReleaseCycle)
+        return std::nullopt;
+    PlanReason reason{PlanReason::Kind::DataOld, PlanReason::Weight::Warning, {{u"days"_s, QString::number(days)}}};
+    if (data.versionsAsOf().daysTo(today) <= ReleaseCycle)
+        reason.weight = PlanReason::Weight::Remark;
+    else if (!data.releases.empty())
+        reason.values.insert(u"command"_s, u"rollcall releases --update"_s);
+    return reason;
+}
+
+std::optional<Version> newestDescribed(const UpgradeData &data)
+{
+    std::optional<Version> newest = data.lastMinors.empty() ? std::nullopt : std::optional(data.lastMinors.back());
+    for (const Release &release : data.releases) {
+        if (release.described)
+            newest = release.minor;
+    }
+    return data.newest ? data.newest : newest;
+}
+
 } // namespace
 
 PlanBuilder::PlanBuilder(const PlanInput &input, const UpgradeData &data)
@@ -131,12 +156,9 @@ void PlanBuilder::judgeTarget()
     if (m_data.notesCompleteFrom && m_running.front() < *m_data.notesCompleteFrom)
         add(Kind::NotesMissing, Weight::Warning, {{u"release"_s, m_data.notesCompleteFrom->release()}});
     const QMap<QString, QString> values{{u"to"_s, to.toString()}, {u"date"_s, dateText(m_data.asOf)}};
-    constexpr int ReleaseCycle = 45; // days
-    if (const qint64 days = m_data.asOf.daysTo(m_input.today); days > ReleaseCycle)
-        add(Kind::DataOld, Weight::Warning, {{u"days"_s, QString::number(days)}});
-    const Version newest = m_data.newest.value_or(!m_data.releases.empty()    ? m_data.releases.back().minor
-                                                  : m_data.lastMinors.empty() ? to
-                                                                              : m_data.lastMinors.back());
+    if (std::optional<PlanReason> age = ageOf(m_data, m_input.today))
+        add(std::move(*age));
+    const Version newest = newestDescribed(m_data).value_or(to);
     if (to.major > std::max(newest.major, m_running.front().major))
         add(Kind::MajorUnknown, m_input.allowsUnknownMajor ? Weight::Warning : Weight::Refusal,
             {{u"major"_s, QString::number(to.major)}});
@@ -151,13 +173,14 @@ void PlanBuilder::judgeTarget()
         return;
     }
     for (const Version &from : m_running) {
-        if (const Release *line = m_data.release(from); from != to && (line ? line->latest : newest) < from)
+        if (const Release *line = m_data.release(from);
+            from != to && (line ? line->described.value_or(newest) : newest) < from)
             add(Kind::StartUnknown, Weight::Warning, {{u"from"_s, from.toString()}});
     }
     const Release *release = m_data.release(to);
     if (!release && m_data.notesCompleteFrom && to < *m_data.notesCompleteFrom)
         return; // the table begins later, and the missing notes are said already
-    if (!release || release->latest < to)
+    if (!release || release->described < to)
         add(Kind::ReleaseUnknown, Weight::Warning, values);
     if (!release)
         return;

@@ -89,6 +89,12 @@ const char *sentenceOf(const PlanReason &reason)
     case Kind::NoPath:
         return QT_TRANSLATE_NOOP("Wording", "No supported way from {from} to {to} was known on {date}.");
     case Kind::DataOld:
+        if (reason.weight == PlanReason::Weight::Remark)
+            return QT_TRANSLATE_NOOP(
+                "Wording", "The upgrade notes are {days} days old. Look for newer ones on the vendor's pages.");
+        if (reason.values.contains(u"command"_s))
+            return QT_TRANSLATE_NOOP("Wording",
+                                     "The release data is {days} days old. To look for newer versions, run: {command}");
         return QT_TRANSLATE_NOOP(
             "Wording",
             "The release data is {days} days old. Look for newer patches and upgrade notes on the vendor's pages.");

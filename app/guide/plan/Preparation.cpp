@@ -243,7 +243,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         const PlanStage first = made.plan.path.empty() ? PlanStage{*wanted} : made.plan.path.front();
         made.stage.to = first.toString();
         made.stage.values.insert(data.downloadValues(first.version, input.facts.value(QStringLiteral("edition"))));
-        addDatabaseVersion(made, state, data.release(first.version) != nullptr);
+        addDatabaseVersion(made, state, data.describesLine(first.version));
         made.versions = versionOffers(data, made.plan.from.value_or(Version()), input.today, wording);
         made.tasks = tasksOf(made.plan, data);
         if (made.stage.values.value(u"driver"_s) == u"mysql")

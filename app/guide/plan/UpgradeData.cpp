@@ -3,6 +3,7 @@
 #include "guide/plan/UpgradeData.h"
 
 #include "cluster/TypedJson.h"
+#include "guide/plan/ReleaseFeed.h"
 #include "platform/NamedFile.h"
 
 #include <QFile>
@@ -35,13 +36,19 @@ const Release *UpgradeData::release(const Version &version) const
     return found == releases.end() || found->minor != minor ? nullptr : &*found;
 }
 
+bool UpgradeData::describesLine(const Version &version) const
+{
+    const Release *line = release(version);
+    return line && line->described;
+}
+
 QMap<QString, QString> UpgradeData::downloadValues(const Version &version, const QString &edition) const
 {
     QMap<QString, QString> values;
     if (edition == "team"_L1)
         values.insert(u"edition"_s, u"team-"_s);
     const Release *row = release(version);
-    if (row && row->latest == version && row->sha256.contains(edition))
+    if (row && row->described == version && row->sha256.contains(edition))
         values.insert(u"sha256"_s, row->sha256.value(edition));
     return values;
 }
@@ -84,6 +91,13 @@ Result<LoadedUpgradeData> loadUpgradeData(const QString &product, const QString 
     if (!loaded.complaint.isEmpty())
         loaded.complaint +=
             u"; the built-in upgrade rules of %1 are used"_s.arg(loaded.data.asOf.toString(Qt::ISODate));
+
+    const QString feedPath = ReleaseFeed::pathIn(folder, product);
+    const Result<QByteArray> stored = NamedFile::readPatiently(feedPath, ReleaseFeed::Largest);
+    if (const Result<ReleaseFeed> feed = stored ? ReleaseFeed::parse(stored.value(), product) : stored.error())
+        feed.value().applyTo(loaded.data);
+    else if (feed.error().code != "file.missing"_L1 && loaded.complaint.isEmpty())
+        loaded.complaint = u"%1: %2; run rollcall releases --update"_s.arg(feedPath, feed.error().message);
     return loaded;
 }
 

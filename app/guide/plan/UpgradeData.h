@@ -6,7 +6,7 @@
 #include "base/Result.h"
 
 #include <QByteArray>
-#include <QDate>
+#include <QDateTime>
 #include <QMap>
 #include <QStringList>
 #include <vector>
@@ -50,7 +50,9 @@ struct Release
     QDate released = {};     ///< invalid: not known, as below
     QDate supportEnds = {};
     std::vector<Version> patchesWithMigrations = {};
-    QMap<QString, QString> sha256 = {}; ///< of the download of `latest`, by edition: `enterprise`, `team`
+    QMap<QString, QString> sha256 = {}; ///< of the download of `described`, by edition: `enterprise`, `team`
+    std::optional<Version> described =
+        {}; ///< the newest patch that the notes cover; absent: only the feed has the line
     bool operator==(const Release &) const = default;
 };
 
@@ -145,7 +147,8 @@ struct UpgradeData
     static constexpr int Schema = 1;
 
     QString product;
-    QDate asOf;
+    QDate asOf;       ///< of the notes
+    QDateTime feedAt; ///< of the feed that updated `releases`; invalid: none did
     QString source;
     std::vector<Release> releases;  ///< ascending; empty: the product has stops instead
     std::vector<Version> upcoming;  ///< announced on that date, ascending
@@ -165,6 +168,9 @@ struct UpgradeData
 
     /// Null: not in the table.
     const Release *release(const Version &version) const;
+    /// Whether the notes cover this version's line, if not its patch.
+    bool describesLine(const Version &version) const;
+    QDate versionsAsOf() const { return feedAt.isValid() ? feedAt.date() : asOf; }
     /// What a procedure has to know about the download of this version: `edition` as it stands in the file name, and
     /// `sha256`, which is known for the newest patch of a line. `edition`: `enterprise`, `team`; empty: not known.
     QMap<QString, QString> downloadValues(const Version &version, const QString &edition) const;
@@ -182,7 +188,8 @@ struct LoadedUpgradeData
 /// Where a person can put newer data: `PRODUCT.json`.
 QString upgradeDataFolder();
 
-/// The built-in data, or the file in `folder` if it is of a later date. Reads a file, and waits for it patiently.
+/// The built-in data, or the file in `folder` if it is of a later date, with the versions of the feed that is stored
+/// there. Reads files, and waits for them patiently.
 /// Error: `upgrade.no_data`, for products without any.
 Result<LoadedUpgradeData> loadUpgradeData(const QString &product, const QString &folder = upgradeDataFolder());
 

@@ -166,6 +166,7 @@ Release readRelease(const Field &row)
                     row.at("sha256"_L1).map()};
     if (!release.latest.isSameRelease(release.minor))
         row.at("latest"_L1).refuse(u"a patch of "_s + release.minor.release());
+    release.described = release.latest;
     return release;
 }
 
