@@ -71,8 +71,8 @@ void ProblemCard::addButtons()
     foot->addStretch();
 
     connect(m_primary, &QPushButton::clicked, this, [this] {
-        if (m_restart.isValid())
-            Q_EMIT wanted({.page = u"guide"_s, .target = m_restart, .search = u"restart"_s});
+        if (!m_guide.page.isEmpty())
+            Q_EMIT wanted(Link(m_guide));
         else
             copy(m_command);
     });
@@ -149,16 +149,9 @@ void ProblemCard::showSheet(const ProblemSheet &sheet)
     m_steps->setSteps(m_cluster, sheet.steps, m_problem->since);
 
     m_command = sheet.steps.empty() ? QString() : sheet.steps.front().command;
-    m_restart = sheet.restart;
-    if (m_restart.isValid()) {
-        constexpr qsizetype LongestName = 16;
-        QString name = Wording::plain(stableOf(m_clusters.state(m_cluster))->file->targetName(m_restart));
-        m_primary->setText(name.size() > LongestName ? tr("Restart…")
-                                                     : tr("Restart %1…").arg(name.replace(u'&', u"&&"_s)));
-    } else {
-        m_primary->setText(tr("Copy Command"));
-    }
-    m_primary->setVisible(m_restart.isValid() || !m_command.isEmpty());
+    m_guide = sheet.guide;
+    m_primary->setText(sheet.action.isEmpty() ? tr("Copy Command") : QString(sheet.action).replace(u'&', u"&&"_s));
+    m_primary->setVisible(!sheet.action.isEmpty() || !m_command.isEmpty());
     m_bundle->setVisible(!m_clusters.isRecorded());
 }
 

@@ -56,7 +56,7 @@ private:
     DiagnosisPtr m_diagnosis;
     const Problem *m_problem = nullptr; ///< in m_diagnosis
     QString m_command;                  ///< of the first step
-    TargetId m_restart;
+    Link m_guide;
     BeliefModel m_beliefs{BeliefView::Both};
 
     ProblemChooser *m_chooser;

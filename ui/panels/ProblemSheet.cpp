@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemSheet.h"
+#include "cluster/ProductProfile.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/checks/DifferentSettings.h"
 #include "diagnosis/checks/GoroutineChecks.h"
+#include "guide/plan/PlanInput.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/wording/PlaceWording.h"
 #include "ui/models/Words.h"
@@ -33,7 +35,7 @@ public:
     {
         m_sheet.why.push_back({Kind::Title, ProblemSheet::tr("Why")});
         const Finding &cause = m_problem.cause();
-        const bool hasFigure = addSettings() || addLock() || addMatrix() || addStacks();
+        const bool hasFigure = addVersions() || addSettings() || addLock() || addMatrix() || addStacks();
         if (!addLog(isLive) && !hasFigure)
             m_sheet.evidence = Readings::of(m_state, m_problem);
         if (familyOf(cause.code) == Family::Consistency && cause.code != Code::ClockSkew)
@@ -53,8 +55,8 @@ public:
             addAnswer();
         if (why.isEmpty() && m_sheet.evidence.empty())
             m_sheet.why.clear();
-        if (isLive && advisesRestart())
-            m_sheet.restart = cause.targets.front();
+        if (isLive)
+            offerGuide();
         return std::move(m_sheet);
     }
 
@@ -92,6 +94,13 @@ private:
         const QRegularExpressionMatch rest = Rest.match(sentence.mid(m_story.headline.size()));
         return sentence.startsWith(m_story.headline) && rest.hasMatch() ? m_phrases.sentence({rest.captured(1)})
                                                                         : sentence;
+    }
+
+    bool addVersions()
+    {
+        if (m_problem.cause().code == Code::VersionMismatch)
+            m_sheet.evidence = Readings::of(m_state, m_problem);
+        return !m_sheet.evidence.empty();
     }
 
     bool addSettings()
@@ -289,6 +298,54 @@ private:
             return false;
         const QString command = AdviceContext(m_phrases, cause).step({"", "{service.restart}", Where::Node}).command;
         return !command.isEmpty() && std::ranges::count(m_story.advice, command, &Step::command) > 0;
+    }
+
+    void offerUpgrade()
+    {
+        std::map<TargetId, Version> running;
+        Version newest;
+        for (const TargetStatePtr &node : m_state.targets) {
+            const std::optional<Version> version = releaseIn(node->version.value_or(QString()));
+            if (version && node->settings.isNode() && node->settings.product == m_state.file->product) {
+                running.emplace(node->id, *version);
+                newest = std::max(newest, *version);
+            }
+        }
+        std::vector<TargetId> behind;
+        for (const auto &[node, version] : running) {
+            if (version < newest)
+                behind.push_back(node);
+        }
+        if (behind.empty()) // only the builds differ
+            return;
+        constexpr qsizetype LongestNames = 20;
+        const QString names = m_phrases.names(behind);
+        m_sheet.action = names.size() > LongestNames
+                             ? ProblemSheet::tr("Bring All to %1…").arg(newest.toString())
+                             : ProblemSheet::tr("Bring %1 to %2…").arg(names, newest.toString());
+        m_sheet.guide = {.page = u"guide"_s, .search = u"upgrade "_s + newest.toString()};
+    }
+
+    void offerOnNode(const QString &procedure, const QString &named, const QString &unnamed)
+    {
+        constexpr qsizetype LongestName = 16;
+        const TargetId node = m_problem.cause().targets.front();
+        const QString name = Wording::plain(m_state.file->targetName(node));
+        m_sheet.action = name.size() > LongestName ? unnamed : named.arg(name);
+        m_sheet.guide = {.page = u"guide"_s, .target = node, .search = procedure};
+    }
+
+    void offerGuide()
+    {
+        const Finding &cause = m_problem.cause();
+        const bool isGuided = profileOf(m_state.file->product).hasSettingsAudit && !m_state.file->kubernetes;
+        if (isGuided && cause.code == Code::VersionMismatch)
+            offerUpgrade();
+        else if (isGuided && isSettingsMismatch(cause.code) && cause.evidence[u"majority"].isString() &&
+                 !cause.targets.empty())
+            offerOnNode(u"config-repair"_s, ProblemSheet::tr("Repair %1…"), ProblemSheet::tr("Repair…"));
+        else if (advisesRestart())
+            offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));
     }
 
     const ClusterState &m_state;

@@ -18,7 +18,8 @@ struct ProblemSheet
     CardLines links;
     CardLines background; ///< what changed, and the other checks
     std::vector<Step> steps;
-    TargetId restart; ///< the node that the steps advise to restart; invalid: none
+    QString action; ///< on the button that leads to `guide`; empty: no procedure helps
+    Link guide;
 
     /// Logs can only be opened if `isLive`.
     static ProblemSheet of(const ClusterState &state, const Problem &problem, bool isLive);
