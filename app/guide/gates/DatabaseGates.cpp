@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a failover asks of the database servers.
+// What a failover or a migration asks of the database servers.
 #include "guide/gates/Judging.h"
 #include "health/state/Databases.h"
 #include "health/state/Replication.h"
+#include <cmath>
 
 namespace rollcall::gates {
 
@@ -237,6 +238,47 @@ GateResult ofDatabase(const Judging &judging)
     default:
         return {};
     }
+}
+
+const DatabaseFact::Session *oldestTransaction(const DatabaseFact &status)
+{
+    const DatabaseFact::Session *oldest = nullptr;
+    for (const DatabaseFact::Session &each : status.sessions) {
+        if (each.process.isEmpty() && each.database.isEmpty() && each.seconds > (oldest ? oldest->seconds : 0))
+            oldest = &each;
+    }
+    return oldest;
+}
+
+GateResult noOpenTransactions(const Judging &judging)
+{
+    const TargetState *primary = primaryOf(judging.state);
+    const DatabaseFact *status = primary ? statusOf(primary->facts, statusPart::Locks) : nullptr;
+    if (!status)
+        return result(
+            Verdict::Unknown,
+            QT_TRANSLATE_NOOP("Wording", "Open transactions were not checked: Rollcall cannot read the database."), {},
+            {}, true);
+    if (!judging.fresh(*primary, primary->facts.database))
+        return unread(*primary);
+
+    // A young transaction may be the beginning of a long one, so those that were open at first must end. Later ones
+    // count only once they are long, because a busy site always has some.
+    double longSeconds = 5;
+    if (const auto since = judging.context.since)
+        longSeconds = std::min(longSeconds,
+                               std::floor(std::chrono::duration<double>(primary->facts.database->at - *since).count()));
+    const DatabaseFact::Session *oldest = oldestTransaction(*status);
+    if (!oldest || oldest->seconds < longSeconds)
+        return about(*primary, Verdict::Holds,
+                     QT_TRANSLATE_NOOP("Wording", "No long transaction was open on {server} before the start."));
+    return about(*primary, Verdict::NotYet,
+                 QT_TRANSLATE_NOOP("Wording",
+                                   "Session {pid} ({session}) has an open transaction on {server}, which can hold up a "
+                                   "migration and the users behind it. Let it finish, or end it as postgres: {sql}"),
+                 {{u"pid"_s, QString::number(oldest->pid)},
+                  {u"session"_s, sessionSummary(*oldest)},
+                  {u"sql"_s, u"SELECT pg_terminate_backend(%1);"_s.arg(oldest->pid)}});
 }
 
 GateResult replayedToTheEnd(const Judging &judging)

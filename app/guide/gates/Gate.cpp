@@ -22,7 +22,7 @@ struct Row
     GateKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 27> rows{{
+constexpr std::array<Row, 28> rows{{
     {GateKind::Stopped, "stopped"_L1},
     {GateKind::Restarted, "restarted"_L1},
     {GateKind::Healthy, "healthy"_L1},
@@ -50,6 +50,7 @@ constexpr std::array<Row, 27> rows{{
     {GateKind::RolledOut, "rolled-out"_L1},
     {GateKind::NoWorse, "no-worse"_L1},
     {GateKind::SafeToStart, "safe-to-start"_L1},
+    {GateKind::NoOpenTransactions, "no-open-transactions"_L1},
 }};
 
 GateResult judged(const gates::Judging &judging)
@@ -66,6 +67,8 @@ GateResult judged(const gates::Judging &judging)
                                    QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
     case GateKind::SafeToStart:
         return gates::safeToStart(judging);
+    case GateKind::NoOpenTransactions:
+        return gates::noOpenTransactions(judging);
     case GateKind::Restarted:
         return judging.eachNode(gates::restarted);
     case GateKind::Healthy:
@@ -263,6 +266,7 @@ std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state,
     case GateKind::NoWriters:
     case GateKind::PrimaryStopped:
     case GateKind::NoOtherPrimary:
+    case GateKind::NoOpenTransactions:
     case GateKind::Promoted:
         for (const TargetStatePtr &server : databasesOf(state))
             wanted.push_back({Kind::Health, server->id});

@@ -45,8 +45,9 @@ enum class GateKind {
     /// Only ready pods are left: of the version `expected`, or made `after TIME`, or `stable` for the operator. Or just
     /// `image TAG` is set.
     RolledOut,
-    NoWorse,     ///< than the unchanged nodes or the time before; see soak::Trial
-    SafeToStart, ///< no node has reported a pending migration; see RestartRisk
+    NoWorse,            ///< than the unchanged nodes or the time before; see soak::Trial
+    SafeToStart,        ///< no node has reported a pending migration; see RestartRisk
+    NoOpenTransactions, ///< none that a migration would wait for
 };
 inline constexpr QLatin1StringView SynchronousPrefix("synchronous: ");
 inline bool isOfDatabase(GateKind kind)

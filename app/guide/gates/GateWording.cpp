@@ -57,6 +57,8 @@ const char *conditionName(const Gate &gate)
         return QT_TRANSLATE_NOOP("Wording", "No primary besides {server}");
     case GateKind::SafeToStart:
         return QT_TRANSLATE_NOOP("Wording", "No pending migration");
+    case GateKind::NoOpenTransactions:
+        return QT_TRANSLATE_NOOP("Wording", "No long transaction is open");
     case GateKind::NoWorse:
         return QT_TRANSLATE_NOOP("Wording", "Not clearly worse");
     case GateKind::RolledOut:

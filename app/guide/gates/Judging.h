@@ -75,11 +75,15 @@ GateResult proxyUp(const Judging &judging);
 GateResult usersServed(const Judging &judging);
 GateResult stated(const Judging &judging);
 GateResult ofDatabase(const Judging &judging);
+GateResult noOpenTransactions(const Judging &judging);
 GateResult ofWorkload(const Judging &judging);
 /// A plan cannot know the names of future pods. It names the workload, which stands for those that are not leaving.
 Gate withPresentPods(Gate gate, const ClusterState &state);
 /// Compares the old primary's last checkpoint, from a person's proof, with what the replica has replayed.
 GateResult replayedToTheEnd(const Judging &judging);
+
+/// In the product's database; null if there is none.
+const DatabaseFact::Session *oldestTransaction(const DatabaseFact &status);
 
 /// How many fresh connections have to miss a node until it is out: 20, or more where there are many nodes.
 int connectionsWanted(const ClusterState &state);

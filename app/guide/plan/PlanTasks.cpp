@@ -3,6 +3,7 @@
 #include "guide/plan/PlanTasks.h"
 
 #include "guide/plan/Disruption.h"
+#include "guide/procedure/FirstStart.h"
 
 #include <algorithm>
 
@@ -83,12 +84,8 @@ std::size_t PlanTask::stepIn(const ProcedurePlan &steps) const
     }
     if (due != Due::FirstStart)
         return due == Due::Before ? 0 : steps.steps.size();
-    static const QStringList starts{u"start"_s, u"roll"_s, u"scale-up"_s};
-    const auto first = std::ranges::find_if(steps.steps, [](const auto &step) {
-        // A package starts the server as soon as it is installed.
-        return starts.contains(step.name()) || (step.name() == "replace"_L1 && step.isMixed);
-    });
-    return first == steps.steps.end() ? 0 : static_cast<std::size_t>(first - steps.steps.begin());
+    const ProcedureStep *first = firstStart::stepIn(steps);
+    return first ? static_cast<std::size_t>(first - steps.steps.data()) : 0;
 }
 
 std::vector<PlanTask> tasksOf(const Plan &plan, const UpgradeData &data)

@@ -11,6 +11,7 @@
 #include "guide/plan/Disruption.h"
 #include "guide/plan/Failover.h"
 #include "guide/plan/WorkloadValues.h"
+#include "guide/procedure/FirstStart.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
 #include "health/state/RestartRisk.h"
@@ -249,6 +250,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         if (made.stage.values.value(u"driver"_s) == u"mysql")
             std::erase_if(made.tasks, [](const PlanTask &task) { return task.sql.contains("pg_stat_"_L1); });
         rememberTasks(made.stage, made.tasks);
+        firstStart::remember(made.stage, state, made.plan.trial,
+                             std::ranges::count(made.tasks, u"open-transactions"_s, &PlanTask::id) > 0);
     }
 
     made.checks = preflightOf(choices.procedure, state, request.answers, wording, choices.node);

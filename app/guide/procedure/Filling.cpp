@@ -5,6 +5,7 @@
 #include "base/ShellQuoting.h"
 #include "cluster/Operations.h"
 #include "cluster/Pods.h"
+#include "guide/procedure/FirstStart.h"
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
 
@@ -55,6 +56,7 @@ public:
         if (m_fault)
             return *m_fault;
         plan.steps = std::move(m_steps);
+        firstStart::addGate(plan);
         return plan;
     }
 

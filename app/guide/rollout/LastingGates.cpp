@@ -39,6 +39,7 @@ bool isLasting(GateKind kind)
     case GateKind::RolledOut:
     case GateKind::NoWorse:
     case GateKind::SafeToStart:
+    case GateKind::NoOpenTransactions:
     case GateKind::Confirmed:
     case GateKind::Proved:
         return false;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/MigrationProgress.h"
 
+#include "guide/gates/Judging.h"
+#include "guide/procedure/FirstStart.h"
 #include "guide/rollout/Rollback.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
@@ -16,6 +18,62 @@ namespace {
 GuideText progressLine(const char *text, QJsonObject values = {})
 {
     return {.text = QString::fromUtf8(text), .values = std::move(values)};
+}
+
+QJsonValue timeOnCopy(double seconds)
+{
+    constexpr double Longest = 1e7;
+    return durationValue(Milliseconds(qRound64(1000 * std::min(Longest, std::max(0.001, seconds)))));
+}
+
+/// The database names only finished migrations, so the one that runs follows from the trial's order.
+std::optional<GuideText> trialLine(const ProcedurePlan &plan, const QString &lastFinished)
+{
+    using Migration = TrialResult::Migration;
+    const std::vector<Migration> tried = firstStart::triedMigrations(plan);
+    if (tried.size() < 2)
+        return std::nullopt;
+    const auto last = lastFinished.isEmpty()
+                          ? tried.end()
+                          : std::ranges::find(tried, lastFinished.section(u' ', 1), &Migration::name);
+    if (last == tried.end()) {
+        const auto longest = std::ranges::max_element(tried.begin() + 1, tried.end(), {}, &Migration::seconds);
+        return progressLine(
+            QT_TRANSLATE_NOOP("Wording", "On the copy, the longest migration was {migration}, at {time}."),
+            {{u"migration"_s, longest->name}, {u"time"_s, timeOnCopy(longest->seconds)}});
+    }
+    const auto next = last + 1;
+    if (next == tried.end())
+        return progressLine(QT_TRANSLATE_NOOP("Wording", "That was the last migration in the trial."));
+    return progressLine(QT_TRANSLATE_NOOP("Wording", "By the trial's order, it is the turn of {migration} ({number} of "
+                                                     "{count}), which took {time} on the copy."),
+                        {{u"migration"_s, next->name},
+                         {u"number"_s, int(next - tried.begin())},
+                         {u"count"_s, int(tried.size() - 1)},
+                         {u"time"_s, timeOnCopy(next->seconds)}});
+}
+
+/// The wait that a migration causes or suffers, or else the transaction that may be the migration.
+std::optional<GuideText> sessionLine(const DatabaseFact &status, bool mayBeMigrating)
+{
+    const auto about = [](const char *text, const DatabaseFact::Session &session) {
+        return progressLine(text, {{u"pid"_s, QString::number(session.pid)}, {u"session"_s, sessionSummary(session)}});
+    };
+    const auto ownSeconds = [](const DatabaseFact::Wait &each) { return each.isElsewhere ? 0 : each.seconds; };
+    if (const auto wait = std::ranges::max_element(status.waits, {}, ownSeconds);
+        wait != status.waits.end() && !wait->isCommit && ownSeconds(*wait) >= 1)
+        return about(QT_TRANSLATE_NOOP("Wording", "Statements wait for session {pid} ({session})."),
+                     rootBlocker(status, *wait));
+    if (const DatabaseFact::Session *oldest = gates::oldestTransaction(status); oldest && mayBeMigrating)
+        return about(QT_TRANSLATE_NOOP("Wording", "Oldest open transaction: session {pid} ({session})."), *oldest);
+    return std::nullopt;
+}
+
+bool awaitsMigrations(const ProcedurePlan &plan, const ProcedureStep &step, const ClusterState &cluster)
+{
+    const ProcedureStep *first = firstStart::stepIn(plan);
+    return first && step.nodes == first->nodes && !firstStart::isOver(cluster, plan.to) &&
+           (&step == first || std::ranges::count(step.exit, GateKind::Migrations, &Gate::kind) > 0);
 }
 
 } // namespace
@@ -53,6 +111,25 @@ MigrationLock migrationLockOf(const ClusterState &cluster)
                     : QT_TRANSLATE_NOOP("Wording", "The migration lock is taken. Do not stop the server."))};
 }
 
+std::optional<GateResult> resultOnceStarted(const Rollout &rollout, const Gate &gate)
+{
+    const RolloutState &state = rollout.state();
+    const ClusterState &cluster = *rollout.cluster();
+    if (gate.kind != GateKind::NoOpenTransactions)
+        return std::nullopt;
+    const bool mayBeMigrating = migrationLockOf(cluster).isHeld.value_or(state.phase != RolloutPhase::Entering);
+    if (!mayBeMigrating && !firstStart::isOver(cluster, state.plan->to))
+        return std::nullopt;
+    constexpr auto Holds = GateResult::Verdict::Holds;
+    if (const auto last = state.gates.find(gate.id); last != state.gates.end() && last->second.verdict == Holds)
+        return GateResult{Holds, last->second.evidence, {}, last->second.isProven};
+    return GateResult{
+        Holds,
+        progressLine(QT_TRANSLATE_NOOP("Wording", "No longer checked, because the new version may have started.")),
+        {},
+        false};
+}
+
 std::optional<StepAdvice> migrationOf(const Rollout &rollout)
 {
     const ProcedureStep *step = rollout.state().current();
@@ -65,31 +142,27 @@ std::optional<StepAdvice> migrationOf(const Rollout &rollout)
             log.details.push_back(progressLine("{line}", {{u"line"_s, line}}));
         return log;
     }
-    const TargetState *primary = rollout.cluster() ? primaryOf(*rollout.cluster()) : nullptr;
-    const auto isClosed = [step](const TargetStatePtr &node) {
-        return step->nodes.contains(node->settings.name) && !node->facts.reachability.isLive();
-    };
-    if (!step || !primary || std::ranges::count(step->exit, GateKind::Migrations, &Gate::kind) == 0 ||
-        !step->nodes.contains(rollout.state().plan->nodes.front()) ||
-        std::ranges::none_of(rollout.cluster()->targets, isClosed))
+    const ProcedurePlan &plan = *rollout.state().plan;
+    if (!step || !rollout.cluster() || !awaitsMigrations(plan, *step, *rollout.cluster()))
         return std::nullopt;
-    const DatabaseFact &status = *statusOf(primary->facts);
-    StepAdvice advice{migrationLockOf(*rollout.cluster()).text};
+    const TargetState *primary = primaryOf(*rollout.cluster());
+    const DatabaseFact status = primary ? *statusOf(primary->facts) : DatabaseFact();
+    const MigrationLock lock = migrationLockOf(*rollout.cluster());
+    StepAdvice advice{lock.text};
+    if (firstStart::isUnchecked(plan) && step == firstStart::stepIn(plan))
+        advice.details.push_back(progressLine(QT_TRANSLATE_NOOP(
+            "Wording", "Open transactions were not checked. List them with this step's SQL before the start.")));
     if (!status.migration.isEmpty())
         advice.details.push_back(progressLine(QT_TRANSLATE_NOOP("Wording", "Last finished migration: {migration}."),
                                               {{u"migration"_s, status.migration}}));
+    if (const auto line = trialLine(plan, status.migration))
+        advice.details.push_back(*line);
     for (const auto &[table, phase] : status.builds.asKeyValueRange())
         advice.details.push_back(progressLine(QT_TRANSLATE_NOOP("Wording", "Index build on {table}: {phase}."),
                                               {{u"table"_s, table}, {u"phase"_s, phase}}));
-    const auto ownSeconds = [](const DatabaseFact::Wait &each) { return each.isElsewhere ? 0 : each.seconds; };
-    if (const auto wait = std::ranges::max_element(status.waits, {}, ownSeconds);
-        wait != status.waits.end() && !wait->isCommit && ownSeconds(*wait) >= 1) {
-        const DatabaseFact::Session root = rootBlocker(status, *wait);
-        advice.details.push_back(
-            progressLine(QT_TRANSLATE_NOOP("Wording", "Statements wait for session {pid} ({session})."),
-                         {{u"pid"_s, QString::number(root.pid)}, {u"session"_s, sessionSummary(root)}}));
-    }
-    return advice;
+    if (const auto line = sessionLine(status, lock.isHeld != false))
+        advice.details.push_back(*line);
+    return primary || !advice.details.empty() ? std::optional(advice) : std::nullopt;
 }
 
 } // namespace rollcall

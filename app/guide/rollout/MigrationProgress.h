@@ -13,8 +13,11 @@ struct MigrationLock
 };
 MigrationLock migrationLockOf(const ClusterState &cluster);
 
-/// What the database shows of the migrations while the step waits for a new version to open its port. In the first
-/// step of a rollback, schemaAdvice().
+/// Replaces the check for open transactions once the server may be starting, because a migration is one itself.
+std::optional<GateResult> resultOnceStarted(const Rollout &rollout, const Gate &gate);
+
+/// What the database and the trial show of the migrations while the step waits for a new version to open its port. In
+/// the first step of a rollback, schemaAdvice().
 std::optional<StepAdvice> migrationOf(const Rollout &rollout);
 
 } // namespace rollcall

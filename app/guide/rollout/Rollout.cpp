@@ -5,6 +5,7 @@
 #include "base/Utc.h"
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
+#include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/Statements.h"
 #include "guide/soak/Hold.h"
@@ -195,6 +196,8 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
         context.since = begunAt(m_state.current()->id);
     if (gate.kind == GateKind::UsersServed) // a node may have been taken out by hand a moment ago
         context.since = std::max(context.since.value_or(m_enteredAt), m_takenAt);
+    if (gate.kind == GateKind::NoOpenTransactions && m_state.phase == Phase::Entering)
+        context.since = m_enteredAt;
     context.before = &m_state.before;
     context.stopped = &stopped;
     context.trial = trial();
@@ -297,6 +300,7 @@ bool Rollout::judge()
             if (isEntry || !isEntering)
                 status.result =
                     isEntry && down.holds() ? down : evaluateGate(gate, *m_cluster, contextOf(gate, isEntry, stopped));
+            status.result = resultOnceStarted(*this, gate).value_or(status.result);
             if (gate.kind == GateKind::UsersServed && !status.result.isDoubtful &&
                 hasJustFailed(m_state, gate, m_clock.utc(), m_cluster->file->interval))
                 status.result.isForPerson = false;

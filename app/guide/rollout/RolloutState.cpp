@@ -329,7 +329,8 @@ void RolloutState::take(const RolloutEvent &event)
     case Kind::Gate:
         gates[event.gate] = {event.verdict, event.evidence, event.utc, event.seenAt, event.isProven};
         if (event.verdict == GateResult::Verdict::NotYet && current() &&
-            std::ranges::count(current()->entry, event.gate, &Gate::id) > 0)
+            std::ranges::count(current()->entry, event.gate, &Gate::id) > 0 &&
+            plan->gate(event.gate)->kind != GateKind::NoOpenTransactions) // no reason to touch the proxy
             unsafeAt = event.utc;
         break;
     case Kind::Stated:

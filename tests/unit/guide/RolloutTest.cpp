@@ -145,6 +145,7 @@ void withhold(RolloutBench &bench, const Gate &gate)
     case GateKind::Promoted:
     case GateKind::NoWorse:
     case GateKind::SafeToStart:
+    case GateKind::NoOpenTransactions:
     case GateKind::RolledOut:
         FAIL() << "the simulated cluster has no database servers";
     }
