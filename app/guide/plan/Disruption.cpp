@@ -16,6 +16,8 @@ namespace {
 
 bool hasUndescribedMigration(const Plan &plan, const UpgradeData &data, const std::vector<PlanNote> &migrations)
 {
+    if (!plan.path.empty() && plan.from < data.locksCompleteFrom)
+        return true;
     const Release *line = data.release(plan.to);
     return line && std::ranges::any_of(line->patchesWithMigrations, [&](const Version &patch) {
                return plan.from < patch && patch <= plan.to &&
@@ -38,7 +40,7 @@ void remarkOnLocks(Plan &plan, const UpgradeData &data)
         const QString lock = row.note.lock.section(u',', 0, 0);
         // Even a brief one waits for open transactions, and all readers queue behind it.
         if (lock == "access exclusive"_L1 && !row.note.tables.isEmpty())
-            tables << row.note.tables.front().toLower();
+            tables << row.note.tables.front().toLower() << row.note.alsoLocks;
         else if (lock != "none"_L1 && lock != "row exclusive"_L1 && lock != "share update exclusive"_L1)
             mayLock = true;
     }

@@ -69,8 +69,9 @@ struct UpgradeNote
     VersionRanges to = {};   ///< concerns only steps that end there
     bool isRollingOnly = false;
     QStringList tables = {};
-    QString lock = {};     ///< of these tables; empty: not known or none
-    QString duration = {}; ///< as measured by the vendor
+    QString lock = {};          ///< of the first of these tables; empty: not known
+    QStringList alsoLocks = {}; ///< other tables with that lock
+    QString duration = {};      ///< as measured by the vendor
     std::optional<bool> isRollingSafe = {};
     bool isIrreversible = false;
     QString before = {}; ///< what to do before the upgrade; empty: nothing
@@ -162,6 +163,7 @@ struct UpgradeData
     std::vector<UpgradeNote> notes;
     std::vector<UpgradeNote> changelog;       ///< what the changelogs say and the upgrade notes do not
     std::optional<Version> notesCompleteFrom; ///< an upgrade from below may lack notes
+    std::optional<Version> locksCompleteFrom; ///< one from below may run migrations that have no note
     QMap<QString, QString> downloads;         ///< by edition, with `{version}`; and `signingKey`
     QMap<QString, QString> questions;         ///< by Condition::text; "yes" means that the condition holds
     QStringList bundledPlugins;               ///< those that are upgraded together with the server

@@ -189,6 +189,7 @@ UpgradeNote readNote(const Field &row)
     note.isRollingOnly = isRollingOnly(row);
     note.tables = row.at("tables"_L1).texts();
     note.lock = row.at("lock"_L1).text();
+    note.alsoLocks = row.at("alsoLocks"_L1).texts();
     note.duration = row.at("duration"_L1).text();
     note.isRollingSafe = row.at("rollingSafe"_L1).optionalFlag();
     note.isIrreversible = row.at("irreversible"_L1).flag();
@@ -292,6 +293,8 @@ Result<UpgradeData> parseUpgradeData(const QByteArray &json)
         data.newest = root.at("newest"_L1).minor();
     if (root.at("notesCompleteFrom"_L1).isThere())
         data.notesCompleteFrom = root.at("notesCompleteFrom"_L1).version();
+    if (root.at("locksCompleteFrom"_L1).isThere())
+        data.locksCompleteFrom = root.at("locksCompleteFrom"_L1).version();
     data.questions = root.at("questions"_L1).map();
     data.bundledPlugins = root.at("bundledPlugins"_L1).texts();
     data.downloads = root.at("downloads"_L1).map();
