@@ -9,6 +9,7 @@ int main(int argc, char **argv)
 {
     rollcall::test::prepareEnvironment();
     QStandardPaths::setTestModeEnabled(true);
+    qputenv("ROLLCALL_RELEASE_FEED", "/nonexistent"); // some tests press every button
     QApplication application(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("rollcall-tests"));
     QCoreApplication::setOrganizationName(QStringLiteral("rollcall-tests"));

@@ -117,10 +117,25 @@ TEST_F(BoardCardsTest, AChosenProblemStaysWhileOthersComeAndGo)
 
 TEST_F(BoardCardsTest, AMismatchShowsItsValuesAndLeadsToCompare)
 {
-    clusters.add(nodes(3).oldVersion(1, u"10.10.1"_s));
+    ClusterFixture fixture = nodes(3).oldVersion(1, u"10.10.1"_s);
+    const QJsonObject place{{u"place"_s, u"lock"_s}, {u"waiting"_s, 610}, {u"excess"_s, true}};
+    fixture.target(1).facts.inspected.insert(u"goroutines",
+                                             QJsonObject{{u"total"_s, 900}, {u"places"_s, QJsonArray{place}}});
+    clusters.add(fixture);
     EXPECT_THAT(textOf("boardEvidence"), testing::ContainsRegex("app2.*10.10.1.*app1.*10.11.2"));
     EXPECT_TRUE(child<QAbstractButton>("boardTrend.users").isChecked()) << "no chart tells of it";
     EXPECT_EQ(linkOf("to.compare").page, u"compare"_s);
+}
+
+TEST_F(BoardCardsTest, AMismatchLeadsToItsProcedure)
+{
+    const ClusterKey key = clusters.add(nodes(3).oldVersion(1, u"10.12.1"_s));
+    EXPECT_EQ(child<QPushButton>("doThisNow.primary").text(), u"Bring app1 and app3 to 10.12.1…"_s);
+    EXPECT_EQ(linkOf("doThisNow.primary").search, u"upgrade 10.12.1"_s);
+
+    clusters.publish(key, nodes(3).add(Code::ConfigMismatch, {1}, {{u"majority"_s, u"h0"_s}}).state());
+    EXPECT_EQ(linkOf("doThisNow.primary").search, u"config-repair"_s);
+    EXPECT_EQ(linkOf("doThisNow.primary").target, TargetId{1});
 }
 
 TEST_F(BoardCardsTest, ALeakShowsItsGroupsAndLeadsToTheStacksAndARestart)

@@ -5,6 +5,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/checks/DifferentSettings.h"
 #include "diagnosis/checks/GoroutineChecks.h"
+#include "guide/gates/OwnSettings.h"
 #include "guide/plan/PlanInput.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/wording/PlaceWording.h"

@@ -354,8 +354,13 @@ class Scenes(Stage):
         for seen in ('threadmemberships 4,321', 'may open 600 connections, and the primary accepts 97', 'retired'):
             self.assertIn(seen, plan)
         self.assertNotIn('Check which version you run', plan)
-        guide.walk(r'\] Start Mattermost')
-        guide.see('No node holds the migration lock. Last finished migration: 141 add_remoteid')
+        guide.walk(r'\] Stop Mattermost')
+        reader = self.db1.leave_open('export', 'BEGIN; SELECT count(*) FROM posts', "query ~ 'posts'")
+        guide.walk(rf'Session {reader} \(postgres, export')
+        self.db1.sql(f'SELECT pg_terminate_backend({reader});')
+        guide.see('No long transaction was open on db1')
+        self.assertIn('No node holds the migration lock. Last finished migration: 141 add_remoteid',
+                      ' '.join(guide.text.split()))
         root = self.db1.leave_open('report', 'BEGIN; INSERT INTO posts VALUES (0)', "query ~ 'posts'")
         self.db1.sql("INSERT INTO db_lock VALUES ('mm-lock-key', extract(epoch FROM now()) + 600)")
         self.db1.leave_open('migration', 'CREATE INDEX CONCURRENTLY ON posts (id)', "wait_event_type = 'Lock'")

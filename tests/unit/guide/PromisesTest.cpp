@@ -74,13 +74,14 @@ TEST_F(Promises, AnOlderPatchComesWithAWarning)
 TEST_F(Promises, NoneWhileAMigrationMayBlockReads)
 {
     Preparation made = upgrade(u"11.2.4"_s, u"11.3.3"_s);
-    EXPECT_THAT(answer(made), HasSubstr("block reads and writes of tables such as channels"));
+    EXPECT_THAT(answer(made), HasSubstr("block reads and writes of tables such as channelmembers, channels"));
     EXPECT_THAT(tasksOfStep(made.steps->value(), u"app1.start"_s), HasSubstr("pg_stat_activity"));
     made.stage.values.insert(u"install"_s, u"package"_s);
     EXPECT_THAT(tasksOfStep(rules.book.value().plan(*made.file, made.stage).value(), u"app1.replace"_s),
                 HasSubstr("pg_stat_activity"));
     EXPECT_THAT(answer(upgrade(u"10.6.6"_s, u"10.7.4"_s)), HasSubstr("block reads")) << "a new column";
     EXPECT_THAT(answer(upgrade(u"10.11.15"_s, u"10.11.16"_s)), StartsWith("It is unknown")) << "it has no note";
+    EXPECT_THAT(answer(upgrade(u"9.4.5"_s, u"9.5.14"_s)), StartsWith("It is unknown")) << "old notes omit migrations";
 }
 
 TEST_F(Promises, NoneIfANodeMayHoldWhatNoOtherHas)
