@@ -21,6 +21,7 @@
 #include "platform/SystemClock.h"
 #include "secrets/SecretVault.h"
 #include "setup/SetupMeans.h"
+#include "trial/Sandbox.h"
 #include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
 #include "ui/DesktopSession.h"
@@ -584,6 +585,7 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
                              .handedOver = &QCoreApplication::quit,
                              .startedAgain = [&](const Invocation &second) { window->d->onSecondStart(second); }});
     instance.start(invocation);
+    runInBackground(&application, removeTrialLeftovers, [] {});
     const int status = QApplication::exec();
     beginExit(status);
     window.reset(); // before the next start may take over its files

@@ -56,6 +56,7 @@ target_include_directories(rollcall_logs SYSTEM PRIVATE ${ROLLCALL_SIMDJSON_INCL
 target_link_libraries(rollcall_logs PRIVATE ${ROLLCALL_SIMDJSON} ${ROLLCALL_ZSTD})
 rollcall_room(audit audit DEPENDS rollcall_health rollcall_host)
 rollcall_room(trial trial DEPENDS rollcall_platform)
+qt_add_resources(rollcall_trial scripts PREFIX / FILES trial/trial.sh trial/trial.sql)
 rollcall_room(guide guide DEPENDS rollcall_incidents rollcall_trial rollcall_audit rollcall_document)
 target_sources(rollcall_audit PRIVATE ${CMAKE_SOURCE_DIR}/resources/upgrade/upgrade.qrc)
 target_sources(rollcall_guide PRIVATE guide/procedures.qrc)

@@ -21,6 +21,7 @@
 #include "commands/ReplayCommand.h"
 #include "commands/ReportCommand.h"
 #include "commands/ShareCommand.h"
+#include "commands/TrialCommand.h"
 #include "commands/TrustCommand.h"
 #include "commands/WatchCommand.h"
 
@@ -78,6 +79,20 @@ constexpr std::array Commands{
         .examples = {{{"Silence the cluster, and tell its users"_L1,
                        "maintenance production.json --for 30m --notice 'Back at 18:00'"_L1},
                       {"End it early"_L1, "maintenance production.json --end"_L1}}}},
+    CommandRow{
+        .name = "trial"_L1,
+        .options = TrialCommand::options,
+        .read = TrialCommand::readArguments,
+        .usage = "trial DUMP RELEASE"_L1,
+        .summary = "Try a Mattermost upgrade on a copy of the database"_L1,
+        .details =
+            "Restores DUMP, a backup made by pg_dump, then runs and undoes the migrations of RELEASE, the vendor's\n"
+            "tarball or its folder. It runs in a sandbox without a network, and needs bubblewrap and PostgreSQL.\n\n"
+            "Exit status: 0 it worked, 1 with warnings, 2 the restore or a migration failed, 3 it could not be tried.\n"_L1,
+        .examples = {{{"Try an upgrade, and keep the result for the plan"_L1,
+                       "trial backup.dump mattermost.tar.gz -o trial.json"_L1},
+                      {"Make the copy on a larger disk"_L1,
+                       "trial backup.dump mattermost.tar.gz --folder scratch"_L1}}}},
     CommandRow{.name = "audit"_L1,
                .options = AuditCommand::options,
                .read = AuditCommand::readArguments,

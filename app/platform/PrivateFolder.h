@@ -4,6 +4,7 @@
 
 #include "base/Result.h"
 
+#include <QDir>
 #include <QString>
 #include <memory>
 
@@ -19,6 +20,9 @@ public:
     ~PrivateFolder();
     PrivateFolder(const PrivateFolder &) = delete;
     PrivateFolder &operator=(const PrivateFolder &) = delete;
+
+    /// Deletes what make() would, without making a folder.
+    static void removeLeftovers(const QDir &parent, const QString &name);
 
     /// For an exit without destructors: deletes all folders of this process, and blocks make() for good. Waits a second
     /// at most, because a disk may hang.

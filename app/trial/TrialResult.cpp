@@ -36,18 +36,6 @@ bool isSeconds(const QJsonValue &value)
     return value.isDouble() && value.toDouble() >= 0 && value.toDouble() < 1e7;
 }
 
-std::optional<TrialResult::Migration> migrationIn(const QJsonValue &json)
-{
-    if (!json[u"name"].isString() || !isSeconds(json[u"seconds"]) || !json[u"ok"].isBool() || !json[u"locks"].isArray())
-        return std::nullopt;
-    TrialResult::Migration migration{
-        json[u"version"].toInt(), lineIn(json[u"name"]), json[u"seconds"].toDouble(), json[u"ok"].toBool(), {},
-        json[u"sampled"].toBool()};
-    for (const QJsonValue lock : json[u"locks"].toArray())
-        migration.locks.push_back({lineIn(lock[u"table"]), lock[u"blocks"] != "writes"_L1});
-    return migration;
-}
-
 } // namespace
 
 TrialResult::Verdict TrialResult::verdict() const
@@ -94,6 +82,18 @@ QJsonObject toJson(const TrialResult &result)
             {u"undoFailure"_s, orNull(result.undoFailure)},
             {u"differences"_s, QJsonArray::fromStringList(result.differences)},
             {u"missingLocale"_s, orNull(result.missingLocale)}};
+}
+
+std::optional<TrialResult::Migration> migrationIn(const QJsonValue &json)
+{
+    if (!json[u"name"].isString() || !isSeconds(json[u"seconds"]) || !json[u"ok"].isBool() || !json[u"locks"].isArray())
+        return std::nullopt;
+    TrialResult::Migration migration{
+        json[u"version"].toInt(), lineIn(json[u"name"]), json[u"seconds"].toDouble(), json[u"ok"].toBool(), {},
+        json[u"sampled"].toBool()};
+    for (const QJsonValue lock : json[u"locks"].toArray())
+        migration.locks.push_back({lineIn(lock[u"table"]), lock[u"blocks"] != "writes"_L1});
+    return migration;
 }
 
 Result<TrialResult> parseTrialResult(const QByteArray &content)

@@ -73,6 +73,9 @@ struct TrialResult
 
 QJsonObject toJson(const TrialResult &result);
 
+/// An element of `migrations`; absent if it is none.
+std::optional<TrialResult::Migration> migrationIn(const QJsonValue &json);
+
 /// Every text is safe to display as one line. Error `trial.invalid`.
 Result<TrialResult> parseTrialResult(const QByteArray &content);
 

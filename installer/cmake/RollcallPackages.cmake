@@ -44,5 +44,5 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
     "ca-certificates, fonts-inter, fonts-jetbrains-mono, hicolor-icon-theme, libcurl4 (>= 7.88), libqt6sql6-sqlite, libsecret-1-0, qt6-translations-l10n, qt6-wayland")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "gnupg, openssh-client")
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "apprise, bash-completion, fonts-noto-cjk, gnome-keyring | kwalletmanager")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "apprise, bash-completion, bubblewrap, fonts-noto-cjk, gnome-keyring | kwalletmanager, postgresql")
 include(CPack)

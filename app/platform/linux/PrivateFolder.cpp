@@ -43,19 +43,6 @@ Lock lock(const QByteArray &folder)
     return result;
 }
 
-void removeLeftovers(const QDir &parent, const QString &name)
-{
-    const QStringList folders = parent.entryList({name + u"-??????"_s}, QDir::Dirs | QDir::Hidden | QDir::NoSymLinks);
-    for (const QString &folder : folders) {
-        const QString path = parent.filePath(folder);
-        const Lock leftover = lock(QFile::encodeName(path));
-        if (leftover.isOurs)
-            QDir(path).removeRecursively();
-        if (leftover.descriptor >= 0)
-            ::close(leftover.descriptor);
-    }
-}
-
 struct OwnFolders
 {
     std::shared_mutex making; ///< shared from before a folder exists until it is in `paths`
@@ -95,6 +82,19 @@ Result<std::unique_ptr<PrivateFolder>> PrivateFolder::make(const QString &parent
             ::close(taken.descriptor);
     }
     return Error{u"bundle.unwritable"_s, u"%1: another program deletes new folders there"_s.arg(parent)};
+}
+
+void PrivateFolder::removeLeftovers(const QDir &parent, const QString &name)
+{
+    const QStringList folders = parent.entryList({name + u"-??????"_s}, QDir::Dirs | QDir::Hidden | QDir::NoSymLinks);
+    for (const QString &folder : folders) {
+        const QString path = parent.filePath(folder);
+        const Lock leftover = lock(QFile::encodeName(path));
+        if (leftover.isOurs)
+            QDir(path).removeRecursively();
+        if (leftover.descriptor >= 0)
+            ::close(leftover.descriptor);
+    }
 }
 
 PrivateFolder::~PrivateFolder()
