@@ -81,6 +81,8 @@ endforeach()
 set(python env PYTHONPATH=${here} /usr/bin/python3 -B) # only the distribution's has the modules
 rollcall_schedule(live_alerts live ${isolated} ${python} ${here}/live/alerts/scenes.py $<TARGET_FILE:rollcall>)
 rollcall_schedule(live_alerts.team live ${isolated} ${python} ${here}/live/alerts/team.py $<TARGET_FILE:rollcall>)
+rollcall_schedule(live_trial root ${python} ${here}/live/trial/scenes.py $<TARGET_FILE:rollcall>)
+add_dependencies(tests_root rollcall)
 rollcall_schedule(live_accessibility orca ${isolated} ${python} ${here}/live/accessibility/scenes.py
                   $<TARGET_FILE:rollcall>)
 add_dependencies(tests_live rollcall)
@@ -126,7 +128,7 @@ rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_
 set(cost 1000)
 foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands unit_redaction models style
              live_users live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
-             live_alerts.team containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover
+             live_trial live_alerts.team containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover
              hosts.silent-primary live_commands.0 live_gossip live_commands.2 live_guide.1 unit_longwatch
              hosts.wrong-yes hosts.last-node live_report)
   set_tests_properties(${name} PROPERTIES COST ${cost})
