@@ -80,6 +80,7 @@ void TrialReader::take(const QByteArray &line)
     } else if (word == "restored"_L1) {
         m_result.restored = true;
         m_result.schemaVersion = json[u"version"].toInt();
+        m_result.schemaCount = json[u"count"].toInt();
         m_result.schemaName = plainText(json[u"name"].toString());
         m_result.databaseBytes = json[u"bytes"].toInteger();
         m_result.posts = json[u"posts"].toInteger();

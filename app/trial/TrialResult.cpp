@@ -75,7 +75,9 @@ QJsonObject toJson(const TrialResult &result)
             {u"restoreSeconds"_s, result.restoreSeconds},
             {u"bytes"_s, result.databaseBytes},
             {u"posts"_s, result.posts},
-            {u"from"_s, QJsonObject{{u"version"_s, result.schemaVersion}, {u"name"_s, result.schemaName}}},
+            {u"from"_s, QJsonObject{{u"version"_s, result.schemaVersion},
+                                    {u"name"_s, result.schemaName},
+                                    {u"count"_s, result.schemaCount}}},
             {u"migrations"_s, migrations},
             {u"failure"_s, orNull(result.failure)},
             {u"reversible"_s, result.reversible ? QJsonValue(*result.reversible) : QJsonValue()},
@@ -118,6 +120,7 @@ Result<TrialResult> parseTrialResult(const QByteArray &content)
     result.databaseBytes = all[u"bytes"].toInteger();
     result.posts = all[u"posts"].toInteger();
     result.schemaVersion = all[u"from"][u"version"].toInt();
+    result.schemaCount = all[u"from"][u"count"].toInt();
     result.schemaName = lineIn(all[u"from"][u"name"]);
     result.failure = lineIn(all[u"failure"]);
     if (all[u"reversible"].isBool())

@@ -53,6 +53,7 @@ struct TrialResult
 
     int schemaVersion = 0; ///< the highest in the backup's `db_migrations`
     QString schemaName;    ///< of that migration
+    int schemaCount = 0;   ///< of all migrations there; 0: not known
 
     std::vector<Migration> migrations; ///< in their order; only the last can have failed
     /// The words of the server or of pg_restore if the restore or the migrations failed; otherwise empty.

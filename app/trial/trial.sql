@@ -85,7 +85,8 @@ BEGIN
   INSERT INTO rollcall.old_objects SELECT * FROM rollcall.objects();
   INSERT INTO rollcall.old_tables SELECT oid, name FROM rollcall.tables WHERE name NOT IN ('db_migrations', 'db_lock');
   RETURN (SELECT 'restored '::text || jsonb_build_object(
-            'version', version, 'name', name, 'bytes', pg_database_size(current_database()),
+            'version', version, 'name', name, 'count', count(*) OVER (),
+            'bytes', pg_database_size(current_database()),
             'posts', (SELECT greatest(reltuples, 0)::bigint FROM pg_class WHERE oid = 'posts'::regclass))
           FROM db_migrations ORDER BY version DESC LIMIT 1);
 END $$;
