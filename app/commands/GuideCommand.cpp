@@ -2,24 +2,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideCommand.h"
 
-#include "audit/Audit.h"
 #include "base/Duration.h"
 #include "base/NearestWord.h"
 #include "base/ShellQuoting.h"
 #include "base/TypedText.h"
-#include "guide/plan/PlanJson.h"
-#include "guide/plan/PlanPage.h"
+#include "commands/PrintedPlan.h"
 #include "guide/procedure/Rehearsal.h"
-#include "guide/procedure/Script.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OtherProcedure.h"
+#include "guide/rollout/PastRollbacks.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "health/state/SiteShape.h"
 #include "host/SshAccess.h"
-#include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
-#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace rollcall {
@@ -71,83 +67,6 @@ Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &fi
     return request;
 }
 
-QJsonArray toJson(const std::vector<Check> &preflight)
-{
-    QJsonArray rows;
-    for (const Check &check : preflight)
-        rows.append(QJsonObject{
-            {u"id"_s, check.id}, {u"result"_s, checkResultName(check.result)}, {u"message"_s, check.message}});
-    return rows;
-}
-
-QJsonArray idsOf(const std::vector<Gate> &gates)
-{
-    QJsonArray ids;
-    for (const Gate &gate : gates)
-        ids.append(gate.id);
-    return ids;
-}
-
-QJsonArray stepsToJson(const ProcedurePlan &plan)
-{
-    QJsonArray rows;
-    for (const ProcedureStep &step : plan.steps) {
-        QJsonArray commands;
-        for (const ProcedureCommand &command : step.commands)
-            commands.append(command.run);
-        rows.append(QJsonObject{{u"id"_s, step.id},
-                                {u"title"_s, step.title.english()},
-                                {u"node"_s, step.nodes.isEmpty() ? QJsonValue() : step.nodes.join(u',')},
-                                {u"by"_s, performerName(step.by)},
-                                {u"commands"_s, commands},
-                                {u"expected"_s, step.expected.english()},
-                                {u"request"_s, step.request.english()},
-                                {u"entry"_s, idsOf(step.entry)},
-                                {u"exit"_s, idsOf(step.exit)}});
-    }
-    return rows;
-}
-
-/// Only what did not pass; the rest is a number.
-QString preflightText(const std::vector<Check> &preflight, const std::vector<Check> &listed)
-{
-    QString text;
-    const auto passed = std::ranges::count(preflight, Check::Result::Pass, &Check::result);
-    for (const Check &check : listed) {
-        if (check.result != Check::Result::Pass)
-            text +=
-                u"  "_s + checkResultName(check.result).leftJustified(9) + Wording::plain(check.message, 400) + u'\n';
-    }
-    if (std::ranges::count(listed, Check::Result::Unknown, &Check::result) > 0)
-        text += u"  rollcall audit shows how to find out what is unknown.\n"_s;
-    return preflight.empty() ? text
-                             : u"\nPre-flight: %1 of %2 checks passed\n"_s.arg(passed).arg(preflight.size()) + text;
-}
-
-QString stepsText(const ProcedurePlan &plan, bool isDetailed, bool isOnScreen)
-{
-    // On a screen, the commands would push the plan out of sight. Scripts read them, one to a line.
-    const bool showsCommands = isDetailed || !isOnScreen;
-    QString text = u"\nSteps\n"_s;
-    int number = 0;
-    bool usesAws = false;
-    for (const ProcedureStep &step : plan.steps) {
-        text += u"%1. %2\n"_s.arg(++number, 3).arg(step.title.english());
-        for (const ProcedureCommand &command : step.commands) {
-            usesAws = usesAws || command.run.startsWith("aws "_L1);
-            if (showsCommands && !isDetailed)
-                text += u"       %1$ %2\n"_s.arg(command.host, command.run);
-        }
-        for (const QString &line : isDetailed ? commandLines(step.commands) : QStringList())
-            text += u"       %1\n"_s.arg(line);
-        if (showsCommands && !step.request.isEmpty())
-            text += u"     to send: %1\n"_s.arg(step.request.english());
-    }
-    if (usesAws)
-        text += u"The aws commands are untried: they follow AWS's reference.\n"_s;
-    return text;
-}
-
 /// Whether a procedure takes these words after its name.
 bool takes(const QString &procedure, const QStringList &subjects)
 {
@@ -170,12 +89,13 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
     GuideWish wish;
     wish.resume = expandHome(arguments.value(u"resume"_s));
     wish.journal = expandHome(arguments.value(u"journal"_s));
+    wish.trial = expandHome(arguments.value(u"trial"_s));
     wish.allowsUnknownMajor = arguments.isSet(u"allow-unknown-major"_s);
     wish.showsDetails = arguments.isSet(u"details"_s);
     const bool takesJournal = words.value(0) == "rollback"_L1 || words.value(0) == "abort"_L1;
     wish.follows = takesJournal || arguments.isSet(u"follow"_s) || arguments.isSet(u"resume"_s);
     wish.confirmsManual = arguments.isSet(u"confirm-manual"_s);
-    for (const QString &option : {u"resume"_s, u"journal"_s}) {
+    for (const QString &option : {u"resume"_s, u"journal"_s, u"trial"_s}) {
         if (arguments.isSet(option) && arguments.value(option).isEmpty())
             return usageError(u"--"_s + option + u" takes the name of a file"_s);
     }
@@ -192,6 +112,8 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
     wish.isConfigInDatabase = arguments.isSet(u"config-in-database"_s);
     if (wish.isConfigInDatabase && !words.value(0).startsWith("config-"_L1))
         return usageError(u"--config-in-database only applies to config-change and config-repair"_s);
+    if (!wish.trial.isEmpty() && (!isUpgradeProcedure(words.value(0)) || !wish.resume.isEmpty()))
+        return usageError(u"--trial only applies to an upgrade that has not begun"_s);
     // The journal knows which procedure it is about.
     if (words.isEmpty() && !wish.resume.isEmpty())
         return wish;
@@ -238,6 +160,7 @@ OptionRows GuideCommand::options()
         {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
         {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
+        {"trial"_L1, "FILE"_L1, "plan an upgrade with this result of rollcall trial"_L1},
         {"details"_L1, {}, "add the commands, all notes and versions, and the sources to the plan"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
         {"confirm-manual"_L1, {}, "with --follow: answer yes wherever a person would have to confirm"_L1},
@@ -264,6 +187,12 @@ GuideCommand::GuideCommand(Invocation invocation, Wish wish, Terminal terminal)
 
 Result<void> GuideCommand::start()
 {
+    if (!m_wish.trial.isEmpty()) {
+        const Result<TrialResult> trial = loadTrialResult(m_wish.trial);
+        if (!trial)
+            return trial.error();
+        m_trial = trial.value();
+    }
     if (m_invocation.isDemo && m_wish.follows) {
         if (m_invocation.product == u"mattermost-free")
             return usageError(u"a rehearsal needs --product mattermost"_s);
@@ -432,18 +361,24 @@ void GuideCommand::finish()
     if (!request)
         return fail(request.error());
     request.value().answers = m_answers;
+    request.value().trial = m_trial;
+    if (m_wish.to)
+        std::ranges::copy_if(pastRollbacksIn(journals::usualFolder()), std::back_inserter(request.value().rollbacks),
+                             [&state](const PastRollback &each) { return each.cluster == state->file->name; });
     const auto other = OtherProcedure::find(*state->file, OngoingWork::usualFolder(), m_clock.utc());
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
-    if (m_wish.procedure == "upgrade"_L1 && !m_invocation.isJson && isSingleServer(*state)) {
+    if (m_wish.procedure == "upgrade"_L1 && !m_invocation.isJson && isSingleServer(*state) &&
+        !findReason(prepared.plan, PlanReason::Kind::NothingToDo)) {
         const QString cluster =
             m_invocation.isDemo ? QString(u"--demo --product " + m_invocation.product) : shellWord(m_invocation.file);
         if (!m_invocation.isQuiet)
             m_terminal.out.write(
                 u"REFUSED: a rolling upgrade needs two nodes, and this site is one server.\n"
-                "Upgrade it with a short downtime:\n\n  rollcall guide %1 upgrade-with-downtime --to %2\n"_s.arg(
-                    cluster, prepared.plan.to.toString()));
+                "Upgrade it with a short downtime:\n\n  rollcall guide %1 upgrade-with-downtime --to %2%3\n"_s.arg(
+                    cluster, prepared.plan.to.toString(),
+                    m_trial ? QString(u" --trial " + shellWord(m_wish.trial)) : QString()));
         return end(static_cast<int>(Plan::Decision::Refuse));
     }
     const bool follows = m_wish.follows;
@@ -509,19 +444,11 @@ void GuideCommand::print(const Preparation &prepared, const ProcedurePlan *steps
 {
     const PlanOutline outline = outlineOf(prepared, {.soak = m_wish.soak.value_or(PlanOutline::Options().soak)});
     if (m_invocation.isJson) {
-        QJsonObject answer = toJson(prepared, outline);
-        answer.insert(u"procedure"_s, m_wish.procedure);
-        answer.insert(u"preflight"_s, toJson(prepared.checks));
-        answer.insert(u"steps"_s, steps ? stepsToJson(*steps) : QJsonArray());
-        m_terminal.out.write(QJsonDocument(answer).toJson(QJsonDocument::Indented));
+        m_terminal.out.write(printedPlanJson(prepared, outline, steps));
     } else if (!m_invocation.isQuiet) {
-        const bool isDetailed = m_wish.showsDetails;
-        m_terminal.out.write(
-            planPage(prepared, outline, steps ? steps->title.english() : m_wish.procedure,
-                     isDetailed ? PlanForm::Detailed : PlanForm::Brief) +
-            preflightText(prepared.checks, outline.checks) +
-            (steps ? stepsText(*steps, isDetailed, streams::isTerminal(streams::Out)) : QString()) +
-            (isDetailed || m_wish.follows ? QString() : u"\n--details shows commands, background and sources.\n"_s));
+        m_terminal.out.write(printedPlanText(prepared, outline, steps, m_wish.showsDetails));
+        if (!m_wish.showsDetails && !m_wish.follows && !findReason(prepared.plan, PlanReason::Kind::NothingToDo))
+            m_terminal.out.write(u"\n--details shows all tasks, checks, steps, commands and sources.\n"_s);
     }
 }
 

@@ -32,6 +32,7 @@ struct GuideWish
     std::optional<Milliseconds> soak = {}; ///< after each node; absent: as the procedure has it
     QString journal;                       ///< where to write it; empty: the usual place
     QString resume;                        ///< the journal to go on with; empty: a new walk
+    QString trial;                         ///< the file with its result; empty: none
 };
 
 /// `rollcall guide`: one round, then the plan of a procedure with its pre-flight checks and steps. Changes nothing, and
@@ -83,6 +84,7 @@ private:
     std::unique_ptr<ClusterAlerts> m_alerts; ///< from the first hold on
     std::unique_ptr<Timer> m_lingering;      ///< while only alerts delay the exit
     int m_status = 0;                        ///< of that exit
+    std::optional<TrialResult> m_trial;
     HostAnswers m_answers;
     std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<HostFetch> m_fetch;

@@ -98,6 +98,24 @@ TEST_F(GuideDraftTest, ProposesTheNewestExtendedReleaseAndPlansIt)
     EXPECT_TRUE(headings().contains(u"unknown"_s));
 }
 
+TEST_F(GuideDraftTest, TheProposalFollowsTheClusterUntilTheUserChooses)
+{
+    run(1, u"10.12.1"_s);
+    report({});
+    EXPECT_TRUE(draft.isFinishing());
+    EXPECT_EQ(draft.offerToFinish(), u"Bring app1 and app3 to 10.12.1…"_s);
+    for (int node = 0; node < 3; ++node)
+        run(node, u"11.7.13"_s);
+    report({});
+    EXPECT_EQ(draft.objection(), u"You are up to date"_s);
+    EXPECT_EQ(headings(), QStringList{u"circumstances"_s});
+    draft.setVersion(u"11.7.9"_s);
+    for (int node = 0; node < 3; ++node)
+        run(node, u"11.7.9"_s);
+    report({});
+    EXPECT_EQ(draft.objection(), u"Nothing to do"_s);
+}
+
 TEST_F(GuideDraftTest, ARefusedPlanCannotBeStarted)
 {
     draft.setVersion(u"10.11.2"_s);
@@ -200,7 +218,7 @@ TEST_F(GuideDraftTest, TasksAreTickedAndCounted)
 {
     const int open = draft.openTasks();
     ASSERT_GT(open, 0);
-    ASSERT_EQ(std::ssize(section(u"tasks"_s).rows), open);
+    ASSERT_EQ(std::ranges::count(section(u"tasks"_s).rows, std::optional(false), &GuideRow::tick), open);
     draft.setDone(section(u"tasks"_s).rows.front().id, true);
     EXPECT_EQ(draft.openTasks(), open - 1);
     EXPECT_EQ(section(u"tasks"_s).rows.front().tick, true);

@@ -3,6 +3,7 @@
 #include "screens.d/Stage.h"
 
 #include "support/GuidedCluster.h"
+#include "support/SampleTrial.h"
 #include "support/WaitFor.h"
 #include "ui/Prompts.h"
 
@@ -75,6 +76,11 @@ void plans(const MakeStage &make)
     guide.press(u"guideStart"_s);
     guide.stage().takeDialog(u"guide-start"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
+    GuideSessions &sessions = *guide.cluster.guide;
+    for (const bool hasFailed : {false, true}) {
+        EXPECT_TRUE(sessions.keepTrial(sessions.trialPath(guide.cluster.key), sampleTrial(hasFailed)));
+        guide.take(hasFailed ? u"guide-plan-trial-failed"_s : u"guide-plan-trial"_s);
+    }
     choose(*guide.window, u"guideProcedure"_s, u"config-change"_s);
     guide.take(u"guide-config-change"_s);
     guide.window->showPage(u"audit"_s);

@@ -1,108 +1,25 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/guide/GuidePage.h"
+#include "GuidePageFixture.h"
 #include "guide/procedure/Script.h"
-#include "support/GuidedCluster.h"
-#include "support/PrintTo.h"
-#include "support/ScriptedPrompts.h"
-#include "support/Settle.h"
-#include "ui/MainWindow.h"
 #include "ui/guide/GuideForm.h"
-#include "ui/guide/GuideRowView.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/RepeatGuard.h"
 #include "ui/parts/Stepper.h"
 #include "ui/widgets/NoticeBar.h"
 
-#include <QAction>
-#include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QFile>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
-#include <QPushButton>
-#include <QTest>
-#include <gtest/gtest.h>
 
 using namespace rollcall;
 using namespace rollcall::test;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-class GuidePageTest : public testing::Test
-{
-protected:
-    QTemporaryDir scratch;
-    QSettings settings{scratch.filePath(u"settings.ini"_s), QSettings::IniFormat};
-    Theme theme{*qApp, settings};
-    ScriptedPrompts prompts;
-    GuidedCluster cluster;
-    std::unique_ptr<MainWindow> owned;
-
-    MainWindow &window()
-    {
-        if (!owned) {
-            owned = std::make_unique<MainWindow>(MainWindow::Parts{.clusters = cluster.clusters,
-                                                                   .theme = theme,
-                                                                   .prompts = prompts,
-                                                                   .settings = settings,
-                                                                   .extraMenus = {},
-                                                                   .tryBuiltIn = {},
-                                                                   .guide = cluster.guide.get()});
-            owned->resize(1280, 800);
-            owned->show();
-            owned->activateWindow();
-            settle();
-        }
-        return *owned;
-    }
-    GuidePage &open()
-    {
-        window();
-        QTest::keyClick(&window(), Qt::Key_U, Qt::ControlModifier);
-        settle();
-        EXPECT_EQ(window().currentPage()->id(), u"guide"_s);
-        return *window().findChild<GuidePage *>();
-    }
-    template <class T>
-    T *find(const QString &name)
-    {
-        return window().findChild<T *>(name);
-    }
-    void click(const QString &name)
-    {
-        if (auto *entry = find<QAction>(name)) {
-            entry->trigger();
-            return settle();
-        }
-        auto *button = find<QAbstractButton>(name);
-        ASSERT_NE(button, nullptr) << name.toStdString();
-        ASSERT_TRUE(button->isVisibleTo(&window()) && button->isEnabled()) << name.toStdString();
-        button->click();
-        settle();
-    }
-    QString summary() { return find<QLabel>(u"guideSummary"_s)->text(); }
-    bool shows(const QString &text)
-    {
-        for (const QLabel *label : window().currentPage()->findChildren<QLabel *>()) {
-            if (label->text().contains(text) && label->isVisibleTo(&window()))
-                return true;
-        }
-        return false;
-    }
-    QString gate(GateKind kind)
-    {
-        for (const GateStatus &each : cluster.session().rollout().gates()) {
-            if (each.gate.kind == kind && !each.passes())
-                return each.gate.id;
-        }
-        return {};
-    }
-};
 
 TEST_F(GuidePageTest, WithoutAClusterItOffersToOpenOne)
 {
@@ -168,30 +85,6 @@ TEST_F(GuidePageTest, APlanIsThereAtOnceAndGoesIntoTheTicket)
     ASSERT_TRUE(file.open(QFile::ReadOnly));
     EXPECT_TRUE(QString::fromUtf8(file.readAll()).contains(u"## Steps"_s));
     EXPECT_TRUE(prompts.proposals.front().endsWith(u".md"_s));
-}
-
-TEST_F(GuidePageTest, AnswersBlockersAndTheFirstQuestionNeedNoScrolling)
-{
-    for (auto &node : cluster.bench.cluster.nodes)
-        node.version = u"10.11.15"_s;
-    for (const bool isBlocked : {false, true}) {
-        cluster.bench.cluster.node(u"app2"_s).hasDatabase = !isBlocked;
-        cluster.sweep();
-        open().tick();
-        settle();
-        ASSERT_EQ(window().size(), QSize(1280, 800));
-        ASSERT_TRUE(shows(u"from 10.11.15"_s));
-        ASSERT_TRUE(find<QComboBox>(u"guideVersion"_s)->currentText().startsWith(u"11.7.13, extended"));
-        EXPECT_TRUE(shows(u"Users may be cut off"_s) && shows(u"It takes about"_s) &&
-                    shows(u"It can be rolled back"_s));
-        const QList<QWidget *> parts{find<QWidget>(u"section:outlook"_s),
-                                     find<QWidget>(isBlocked ? u"section:blockers"_s : u"section:warnings"_s),
-                                     find<QWidget>(u"section:conditions"_s)->findChild<GuideRowView *>()};
-        for (const QWidget *part : parts) {
-            ASSERT_NE(part, nullptr);
-            EXPECT_EQ(part->visibleRegion().boundingRect().height(), part->height()) << isBlocked;
-        }
-    }
 }
 
 TEST_F(GuidePageTest, TheFirstStepListsItsTasksAfterARestartOfTheProgram)
@@ -535,19 +428,6 @@ TEST_F(GuidePageTest, TheComparisonLeadsToARepair)
     settle();
     EXPECT_EQ(find<QComboBox>(u"guideProcedure"_s)->currentData().toString(), u"config-repair"_s);
     EXPECT_EQ(summary(), u"Choose the node."_s) << "of two nodes, either may be the odd one";
-}
-
-TEST_F(GuidePageTest, NoDropsATaskAndKeepsTheFocus)
-{
-    open();
-    ASSERT_TRUE(shows(u"Do any of your scripts call mmctl?"_s));
-    ASSERT_NE(find<QWidget>(u"tick:mmctl-commands"_s), nullptr);
-    auto *unknown = find<QAbstractButton>(u"answer2:scripts with mmctl"_s);
-    unknown->setFocus();
-    QTest::keyClick(unknown, Qt::Key_Left);
-    settle();
-    EXPECT_EQ(find<QWidget>(u"tick:mmctl-commands"_s), nullptr);
-    EXPECT_EQ(window().focusWidget(), find<QWidget>(u"answer1:scripts with mmctl"_s));
 }
 
 TEST_F(GuidePageTest, TheStepperShowsAnotherStepWithoutOfferingIt)

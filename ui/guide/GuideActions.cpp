@@ -11,6 +11,7 @@
 #include "ui/guide/GuidePage.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/GuideStepsModel.h"
+#include "ui/guide/TrialDialog.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -76,8 +77,10 @@ void GuidePage::act(const QString &action, const QString &row)
         Q_EMIT openWanted();
     if (!m_cluster.isOpen())
         return;
-    if (action == "stage"_L1)
+    if (action == "stage"_L1 || action == "finish"_L1)
         m_draft.setVersion(row);
+    else if (action == "try"_L1 || action == "result"_L1 || action == "forget"_L1)
+        changeTrial(action);
     else if (action == "continue"_L1)
         report(m_guide.resume(m_cluster, row));
     else if (action == "major"_L1)
@@ -121,6 +124,33 @@ void GuidePage::checkAgain()
         readHosts(false);
 }
 
+void GuidePage::changeTrial(const QString &action)
+{
+    // By the time a trial ends, another cluster may be shown, or this one closed.
+    const auto keep = [this, path = m_guide.trialPath(m_cluster)](const std::optional<TrialResult> &trial) {
+        report(m_guide.keepTrial(path, trial));
+    };
+    if (action == "forget"_L1) {
+        m_prompts.confirm(this,
+                          {.title = tr("Forget the trial"),
+                           .text = tr("Its result is deleted, and the plan goes back to guesses."),
+                           .confirm = tr("&Forget"),
+                           .typed = {}},
+                          [keep] { keep(std::nullopt); });
+    } else if (action == "result"_L1) {
+        m_prompts.askOpenFile(this, tr("Open the result of a trial"), [this, keep](const QString &path) {
+            if (path.isEmpty())
+                return;
+            const Result<TrialResult> trial = loadTrialResult(path);
+            trial ? keep(trial.value()) : report(trial.error());
+        });
+    } else if (m_draft.prepared()) {
+        auto *dialog = new TrialDialog(m_theme, m_draft.prepared()->stage.to, window());
+        connect(dialog, &TrialDialog::tried, this, keep);
+        dialog->show();
+    }
+}
+
 void GuidePage::start()
 {
     if (!m_draft.steps() || !m_draft.objection().isEmpty())
@@ -129,6 +159,8 @@ void GuidePage::start()
     const bool isProduction = file.environment == ClusterFile::Environment::Production;
     const PlanOutline outline = m_draft.outline();
     QStringList answers;
+    for (const PlanOutline::Line &line : outline.circumstances)
+        answers << line.text + u'\n';
     for (const PlanOutline::Line &line : outline.answers)
         answers << (QStringList{line.text} + line.details).join(u"\n    "_s);
     Prompts::Confirmation question{.title = tr("Start"),

@@ -12,6 +12,7 @@
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/GuideStepsModel.h"
+#include "ui/guide/ReleasesButton.h"
 #include "ui/guide/RepeatGuard.h"
 #include "ui/guide/SheetColumn.h"
 #include "ui/models/GuideSections.h"
@@ -98,6 +99,8 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
 void GuidePage::makeHeader()
 {
     m_form = new GuideForm(m_draft, m_theme, this);
+    m_releases = new ReleasesButton(m_theme, {}, this);
+    connect(m_releases, &ReleasesButton::updated, &m_draft, &GuideDraft::reloadRules);
     m_mark = new GuideMarkView(m_theme, this);
     m_summary = new Label(m_theme, Label::Role::Muted, {}, this);
     m_summary->setObjectName(u"guideSummary"_s);
@@ -112,6 +115,8 @@ void GuidePage::makeHeader()
     auto *line = new QHBoxLayout;
     line->addWidget(m_mark, 0, Qt::AlignTop);
     line->addWidget(m_summary, 1);
+    m_summary->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    line->addWidget(m_releases, 0, Qt::AlignTop);
     line->addWidget(m_position, 0, Qt::AlignTop);
     QVBoxLayout *card = m_column->top()->body();
     card->addWidget(m_form);
@@ -203,7 +208,9 @@ void GuidePage::reveal(const Link &link)
     m_draft.setProcedure(procedure);
     if (link.target.isValid() && std::ranges::count(m_draft.strategies(), u"one"_s, &GuideDraft::Choice::id) > 0)
         m_draft.setStrategy(u"one"_s);
-    if (!words.isEmpty())
+    if (!words.isEmpty() && m_draft.isUpgrade())
+        m_draft.setVersion(words.front());
+    else if (!words.isEmpty())
         m_form->setKeys(words);
     const TargetId chosen = m_draft.isRepair() && !link.target.isValid() ? oddNodeOf(*m_draft.state()) : link.target;
     QString node;
@@ -244,10 +251,13 @@ void GuidePage::showControls()
     const GuideSession *running = session();
     const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
-    m_column->setNarrow(!running || isOver);
+    using enum SheetColumn::Width;
+    m_column->setWidth(!running ? ThreeColumns : isOver ? Prose : Full);
     m_position->setVisible(running && !isOver);
     m_column->top()->setTitle(isOver ? guide_words::text(running->state().plan->title) : QString());
     m_form->setVisible(isOpen && !running);
+    if (running || !isOpen)
+        m_releases->setProduct({});
     m_steps->setVisible(running && !isOver);
     m_start->setVisible(isOpen && !running);
     m_pause->setVisible(running && !isOver);
@@ -288,7 +298,9 @@ void GuidePage::refresh()
                                        "configuration changes, and proves every step."));
         m_sheet->setSections({{.rows = {{.id = u"file"_s, .actions = {{u"open"_s, tr("Open a Cluster…")}}}}}});
     } else if (!running) {
-        m_draft.setState(m_cluster, m_clusters.state(m_cluster)); // leads to showPlan()
+        // This leads to showPlan().
+        m_draft.setState(m_cluster, m_clusters.state(m_cluster), m_guide.trial(m_cluster),
+                         m_guide.rollbacks(m_cluster));
         if (isVisible() && !m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, cluster()) != m_cluster)
             readHosts(false);
     } else if (isOver) {
@@ -313,17 +325,25 @@ void GuidePage::showPlan()
                             state.file->settings(TargetId{0}).install.composeFiles.isEmpty() &&
                             !(state.file->install && state.file->install->kind));
     m_form->setRehearsal(m_guide.isRehearsal(m_cluster));
+    m_releases->setProduct(m_draft.isUpgrade() ? state.file->product : QString());
     const QString objection = m_draft.objection();
     const PlanWording wording(words::wording());
-    const QString decision = wording.decision(m_draft.decision());
-    if (!objection.isEmpty())
+    const QString decision = m_draft.outline().verdict;
+    const bool isBadTime = m_draft.reason(PlanReason::Kind::NotNow) != nullptr;
+    if (m_draft.reason(PlanReason::Kind::NothingToDo))
+        setSummary(GuideMark::Good, decision);
+    else if (!objection.isEmpty())
         setSummary(m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection);
     else if (m_draft.plan())
-        setSummary(markOf(m_draft.decision()), tr("%1: %2").arg(wording.title(*m_draft.plan()), decision));
+        setSummary(isBadTime ? GuideMark::Bad : markOf(m_draft.decision()),
+                   tr("%1: %2").arg(wording.title(*m_draft.plan()), decision));
     else
         setSummary(markOf(m_draft.decision()), tr("%1: %2").arg(guide_words::text(m_draft.steps()->title), decision));
 
-    m_start->setText(m_draft.isUpgrade() ? tr("&Start Upgrade…") : tr("&Start…"));
+    m_start->setText(isBadTime && objection.isEmpty() ? tr("&Start Anyway…")
+                     : m_draft.isFinishing()          ? m_draft.offerToFinish()
+                     : m_draft.isUpgrade()            ? tr("&Start Upgrade…")
+                                                      : tr("&Start…"));
     m_export->setText(tr("&Export Plan…"));
     if (!objection.isEmpty() && m_start->hasFocus())
         m_sheet->setFocus();

@@ -17,6 +17,7 @@ class GuideMarkView;
 class GuideSheetView;
 class GuideStepsModel;
 class Label;
+class ReleasesButton;
 class RepeatGuard;
 class SheetColumn;
 class Stepper;
@@ -60,6 +61,7 @@ private:
 
     void act(const QString &action, const QString &row);
     void checkAgain();
+    void changeTrial(const QString &action);
     void start();
     void rehearse();
     void runStep(const QString &action);
@@ -96,6 +98,7 @@ private:
     Label *m_summary = nullptr;
     Label *m_position = nullptr;
     GuideForm *m_form = nullptr;
+    ReleasesButton *m_releases = nullptr;
 
     GuideStepsModel *m_stepsModel = nullptr;
     Stepper *m_steps = nullptr;

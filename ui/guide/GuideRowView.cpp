@@ -43,7 +43,11 @@ GuideRowView::GuideRowView(const Theme &theme, const GuideRow &row, bool isCondi
     addControls(row);
     if (row.answer)
         addAnswers(row);
-    if (!row.cells.isEmpty())
+    if (row.isLarge)
+        m_column->addStretch();
+    if (row.bar)
+        addBar(row, *line);
+    else if (!row.cells.isEmpty())
         addCells(row, *line);
     setRow(row);
 }
@@ -99,7 +103,7 @@ void GuideRowView::setRow(const GuideRow &row)
 void GuideRowView::addTexts(const GuideRow &row)
 {
     if (!row.text.isEmpty()) {
-        m_text = new SheetLine(m_theme, Label::Role::Body, this);
+        m_text = new SheetLine(m_theme, row.isLarge ? Label::Role::Heading : Label::Role::Body, this);
         m_text->setProperty(IsReadWithRow, m_tick != nullptr);
         m_column->addWidget(m_text);
         if (m_tick) // which cannot wrap a text of its own
@@ -214,8 +218,33 @@ void GuideRowView::addCells(const GuideRow &row, QBoxLayout &line)
     }
 }
 
+void GuideRowView::addBar(const GuideRow &row, QBoxLayout &line)
+{
+    m_bar = row.bar.value_or(GuideRow::Bar());
+    line.setContentsMargins(m_theme.unit(), m_theme.unit(0.5), m_theme.unit(), m_theme.unit(0.5));
+    line.setSpacing(m_theme.unit(2));
+    line.setStretchFactor(m_column, 7);
+    line.addStretch(3);
+    m_barRoom = line.itemAt(line.count() - 1);
+    while (m_cells.size() < row.cells.size()) {
+        m_cells << new SheetLine(m_theme, m_text ? Label::Role::Body : Label::Role::Caption, this);
+        m_cells.last()->setProperty(IsReadWithRow, m_text != nullptr);
+        line.addWidget(m_cells.last(), m_cells.size() == 1 ? 2 : 9);
+    }
+    m_cells.first()->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+}
+
 void GuideRowView::paintEvent(QPaintEvent *)
 {
+    if (m_bar.share > 0) {
+        const QRectF room = m_barRoom->geometry();
+        const Colours &colours = m_theme.colours();
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(QPen(m_bar.isWarning ? colours.warningShape : colours.secondary, m_theme.unit(0.75),
+                            Qt::SolidLine, Qt::RoundCap));
+        painter.drawLine(QLineF(0, 0, room.width() * m_bar.share, 0).translated(room.left(), height() / 2.0));
+    }
     if (m_isWorse)
         QPainter(this).fillRect(rect(), m_theme.colours().criticalSoft);
     if (!m_cells.isEmpty())

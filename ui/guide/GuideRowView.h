@@ -9,6 +9,7 @@
 
 class QBoxLayout;
 class QCheckBox;
+class QLayoutItem;
 class QVBoxLayout;
 
 namespace rollcall {
@@ -50,6 +51,7 @@ private:
     void addScript(const QString &caption, const HostScript &script, const QString &copyName);
     void addControls(const GuideRow &row);
     void addCells(const GuideRow &row, QBoxLayout &line);
+    void addBar(const GuideRow &row, QBoxLayout &line);
     void addAnswers(const GuideRow &row);
 
     const Theme &m_theme;
@@ -60,6 +62,8 @@ private:
     SheetLine *m_text = nullptr;
     QList<SheetLine *> m_details;
     QList<SheetLine *> m_cells;
+    GuideRow::Bar m_bar;
+    QLayoutItem *m_barRoom = nullptr;
     bool m_isWorse = false;
     OutputBox *m_output = nullptr;
     SegmentedSwitch *m_answer = nullptr;

@@ -3,6 +3,7 @@
 #include "ui/guide/GuideSectionView.h"
 #include "ui/guide/GuideRowView.h"
 #include "ui/guide/SheetLine.h"
+#include "ui/parts/ButtonRole.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/Fold.h"
 #include "ui/widgets/GuideMarkView.h"
@@ -66,6 +67,12 @@ void GuideSectionView::addHead()
         m_caption->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
         head->addWidget(m_caption);
     }
+    for (const GuideRow::Action &action : m_section.actions) {
+        QPushButton *link = newButton(action.text, action.id + u':' + m_section.id, ButtonRole::Link, this);
+        connect(link, &QPushButton::clicked, this, [this, id = action.id] { Q_EMIT actionWanted(id, m_section.id); });
+        head->addSpacing(m_theme.unit());
+        head->addWidget(link);
+    }
 }
 
 void GuideSectionView::addRows()
@@ -75,12 +82,13 @@ void GuideSectionView::addRows()
     // A screen reader knows none of these widgets yet, and would need seconds for their hundreds of events.
     const QAccessible::UpdateHandler usual = QAccessible::installUpdateHandler([](QAccessibleEvent *) {});
     auto *rows = new QWidget(m_body->parentWidget()); // shown as a whole, or each row would be laid out by itself
-    auto *column = new QVBoxLayout(rows);
+    const bool isAcross = m_section.rows.front().isLarge;
+    auto *column = new QBoxLayout(isAcross ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom, rows);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(m_section.rows.front().cells.isEmpty() ? m_theme.unit() : 0);
+    column->setSpacing(m_section.rows.front().cells.isEmpty() ? m_theme.unit(isAcross ? 2 : 1) : 0);
     for (const GuideRow &row : m_section.rows) {
         m_rows.push_back(new GuideRowView(m_theme, row, m_section.isCondition, rows));
-        column->addWidget(m_rows.back());
+        column->addWidget(m_rows.back(), isAcross ? 1 : 0);
         Q_EMIT rowAdded(m_rows.back());
     }
     m_body->addWidget(rows);

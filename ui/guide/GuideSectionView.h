@@ -40,6 +40,7 @@ public:
 
 Q_SIGNALS:
     void rowAdded(rollcall::GuideRowView *row);
+    void actionWanted(const QString &action, const QString &section);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -112,16 +112,16 @@ GuideSectionView::Place GuideSheetView::placeOf(std::size_t index) const
                 .isOnCard = section.alert != GuideMark::None,
                 .gap = index == 0 ? 0 : m_theme.unit(1.75)};
     const auto isJoined = [this](std::size_t at) {
-        return at > 0 && at < m_sections.size() && m_sections[at].isJoined &&
+        return at > 0 && at < m_sections.size() && m_sections[at].isJoined && !m_sections[at - 1].foldsRest &&
                m_sections[at - 1].alert == GuideMark::None;
     };
     return {.heading = isJoined(index) ? Label::Role::Section : Label::Role::Title,
             .isOnCard = true,
             .beginsCard = !isJoined(index),
             .endsCard = !isJoined(index + 1),
-            .gap = index == 0                            ? 0
-                   : isJoined(index) && section.isFolded ? m_theme.unit()
-                                                         : m_theme.gap()};
+            .gap = index == 0                                                           ? 0
+                   : isJoined(index) && (section.isFolded || section.heading.isEmpty()) ? m_theme.unit(0.5)
+                                                                                        : m_theme.gap()};
 }
 
 void GuideSheetView::showSections()
@@ -140,6 +140,8 @@ void GuideSheetView::showSections()
             body()->insertWidget(static_cast<int>(i), view);
         }
         m_views << view;
+        if (m_sections[i].foldsRest && !m_isOpen.value(m_sections[i].id))
+            break;
     }
     // All at once, so that the sheet is never shorter in between and keeps its scroll position.
     body()->setEnabled(false);
@@ -153,10 +155,14 @@ GuideSectionView *GuideSheetView::makeView(std::size_t index)
 {
     auto *view = new GuideSectionView(m_theme, m_sections[index], placeOf(index), widget());
     connect(view, &GuideSectionView::rowAdded, this, &GuideSheetView::connectRow);
+    connect(view, &GuideSectionView::actionWanted, this, &GuideSheetView::actionWanted, Qt::QueuedConnection);
+    for (QAbstractButton *button : view->findChildren<QAbstractButton *>())
+        button->installEventFilter(this);
     if (Fold *fold = view->fold()) {
-        fold->button()->installEventFilter(this);
         fold->setOpen(m_isOpen.value(m_sections[index].id));
         connect(fold, &Fold::toggled, this, [this, id = m_sections[index].id](bool isOpen) { m_isOpen[id] = isOpen; });
+        if (m_sections[index].foldsRest)
+            connect(fold, &Fold::toggled, this, &GuideSheetView::showSections, Qt::QueuedConnection);
     }
     return view;
 }

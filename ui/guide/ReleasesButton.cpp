@@ -16,13 +16,13 @@ namespace rollcall {
 
 ReleasesButton::ReleasesButton(const Theme &theme, const QString &product, QWidget *parent)
     : QWidget(parent),
-      m_button(newButton(tr("Check for New Releases"), u"updateReleases"_s)),
+      m_button(newButton(tr("Check for New Releases"), u"updateReleases"_s, ButtonRole::Link)),
       m_result(new Label(theme, Label::Role::Caption))
 {
     m_result->setObjectName(u"releasesResult"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addWidget(m_button, 0, Qt::AlignLeft);
+    layout->addWidget(m_button, 0, Qt::AlignRight);
     layout->addWidget(m_result);
     m_button->hide();
     m_result->hide();

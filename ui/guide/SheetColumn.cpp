@@ -33,16 +33,18 @@ SheetColumn::SheetColumn(const Theme &theme, QWidget *parent)
     arrange();
 }
 
-void SheetColumn::setNarrow(bool isNarrow)
+void SheetColumn::setWidth(Width width)
 {
-    if (std::exchange(m_isNarrow, isNarrow) != isNarrow)
+    if (std::exchange(m_width, width) != width)
         arrange();
 }
 
 void SheetColumn::arrange()
 {
-    const int scrollBar = m_isNarrow ? style()->pixelMetric(QStyle::PM_ScrollBarExtent) : 0;
-    m_column->setMaximumWidth(m_isNarrow ? m_theme.proseWidth() + scrollBar : QWIDGETSIZE_MAX);
+    const bool isNarrow = m_width != Width::Full;
+    const int content = m_theme.proseWidth() + (m_width == Width::Prose ? 0 : m_theme.unit(22));
+    const int scrollBar = isNarrow ? style()->pixelMetric(QStyle::PM_ScrollBarExtent) : 0;
+    m_column->setMaximumWidth(isNarrow ? content + scrollBar : QWIDGETSIZE_MAX);
     m_column->layout()->setSpacing(m_theme.gap());
     m_head->setContentsMargins(0, 0, scrollBar, 0);
     m_sheets->setSpacing(m_theme.gap());

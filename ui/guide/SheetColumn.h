@@ -16,13 +16,15 @@ class WrapLayout;
 class SheetColumn final : public QWidget
 {
 public:
+    enum class Width { Prose, ThreeColumns, Full };
+
     SheetColumn(const Theme &theme, QWidget *parent);
 
     Card *top() const { return m_top; }
     QHBoxLayout *sheets() const { return m_sheets; }
     WrapLayout *buttons() const { return m_buttons; }
-    /// Narrow, as at first: centred, as wide as prose, and in line with a sheet of cards.
-    void setNarrow(bool isNarrow);
+    /// Unless it is full, the column is centred, and in line with a sheet of cards.
+    void setWidth(Width width);
 
 private:
     void arrange();
@@ -33,7 +35,7 @@ private:
     QHBoxLayout *m_head;
     QHBoxLayout *m_sheets;
     WrapLayout *m_buttons;
-    bool m_isNarrow = true;
+    Width m_width = Width::Prose;
 };
 
 } // namespace rollcall

@@ -27,18 +27,26 @@ const QString UpgradeWithDowntime = u"upgrade-with-downtime"_s;
 
 GuideDraft::GuideDraft(QObject *parent) : QObject(parent) {}
 
-void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state)
+void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std::optional<TrialResult> trial,
+                          std::vector<PastRollback> rollbacks)
 {
-    if (cluster == m_cluster && state == m_state) {
+    if (state != m_state) {
+        const PlanInput input = fromCluster(*state);
+        m_running = runningVersion(input);
+        m_halfDone = halfDoneVersion(input);
+    }
+    if (trial && m_running && Version::parse(trial->release) == m_running) // it has served its purpose
+        trial.reset();
+    const bool isSamePast = trial == m_request.trial && rollbacks == m_request.rollbacks;
+    if (cluster == m_cluster && state == m_state && isSamePast) {
         Q_EMIT changed();
         return;
     }
     const bool isOther = !m_state || cluster != m_cluster || m_product != state->file->product;
-    if (isOther || m_state->file != state->file)
+    if (isOther || !isSamePast || m_state->file != state->file)
         ++m_revision;
     m_cluster = cluster;
     m_state = state;
-    m_running = runningVersion(fromCluster(*state));
     if (isOther) {
         m_product = state->file->product;
         m_rules = std::make_shared<const GuideRules>(GuideRules::load(m_product));
@@ -49,9 +57,28 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state)
         m_affirmed.clear();
         m_prepared.reset();
         m_done.clear();
+        m_isVersionChosen = false;
     }
+    m_request.trial = std::move(trial);
+    m_request.rollbacks = std::move(rollbacks);
     chooseDefaults();
     refresh();
+}
+
+void GuideDraft::reloadRules()
+{
+    if (!m_state)
+        return;
+    m_rules = std::make_shared<const GuideRules>(GuideRules::load(m_product));
+    chooseDefaults();
+    revise();
+}
+
+QString GuideDraft::offerToFinish() const
+{
+    const PlanReason *half = reason(PlanReason::Kind::HalfDone);
+    return half ? tr("Bring %1 to %2…").arg(Wording::plain(half->values[u"nodes"_s]), half->values[u"to"_s])
+                : QString();
 }
 
 const UpgradeData *GuideDraft::upgrades() const
@@ -66,7 +93,8 @@ const ProcedureBook *GuideDraft::book() const
 
 std::vector<VersionOffer> GuideDraft::offers() const
 {
-    return upgrades() ? versionOffers(*upgrades(), m_running.value_or(Version()), m_state->utc.date(), words::wording())
+    return upgrades() ? versionOffers(*upgrades(), m_running.value_or(Version()), m_state->utc.date(), words::wording(),
+                                      m_request.rollbacks)
                       : std::vector<VersionOffer>();
 }
 
@@ -74,9 +102,24 @@ void GuideDraft::chooseDefaults()
 {
     if (m_request.choices.procedure == Upgrade && isSingleServer(*m_state)) // known only once it has answered
         setProcedure(UpgradeWithDowntime);
+    if (m_isVersionChosen || (!m_running && !m_request.choices.to.isEmpty()))
+        return;
+    const std::optional<Version> wanted = likelyVersion();
+    if (wanted && std::exchange(m_request.choices.to, wanted->toString()) != wanted->toString()) {
+        m_request.allowsUnknownMajor = false;
+        ++m_revision;
+    }
+}
+
+std::optional<Version> GuideDraft::likelyVersion() const
+{
+    if (m_halfDone || !upgrades() || upgrades()->releases.empty())
+        return m_halfDone;
+    if (const auto tried = m_request.trial ? Version::parse(m_request.trial->release) : std::nullopt; tried > m_running)
+        return tried;
     const std::vector<VersionOffer> known = offers();
-    if (m_request.choices.to.isEmpty() && !known.empty())
-        m_request.choices.to = std::ranges::max(known, {}, &VersionOffer::isRecommended).release.latest.toString();
+    const auto best = std::ranges::find_if(known, &VersionOffer::isRecommended);
+    return best == known.end() ? m_running : best->release.latest;
 }
 
 std::vector<GuideDraft::Choice> GuideDraft::procedures() const
@@ -155,6 +198,7 @@ void GuideDraft::setStrategy(const QString &id)
 void GuideDraft::setVersion(const QString &version)
 {
     m_request.choices.to = typedValue(version);
+    m_isVersionChosen = true;
     m_request.allowsUnknownMajor = false;
     revise();
 }
@@ -278,14 +322,9 @@ std::vector<OpenQuestion> GuideDraft::questions(std::size_t mostNodes) const
     return m_state ? openQuestions(*m_state, checks(), mostNodes) : std::vector<OpenQuestion>();
 }
 
-std::vector<Blocker> GuideDraft::blockers() const
-{
-    return m_prepared ? blockersOf(*m_prepared, words::wording()) : std::vector<Blocker>();
-}
-
 PlanOutline GuideDraft::outline(bool showsQuestions) const
 {
-    return m_prepared ? outlineOf(*m_prepared, {m_soak, showsQuestions}, words::wording()) : PlanOutline();
+    return m_prepared ? outlineOf(*m_prepared, {m_soak, showsQuestions, m_affirmed}, words::wording()) : PlanOutline();
 }
 
 Plan::Decision GuideDraft::decision() const
@@ -301,6 +340,8 @@ QString GuideDraft::objection() const
         return tr("Enter the wanted version, such as 10.12.0.");
     if (isUpgrade() && !upgrades())
         return m_rules->upgrades.error().message;
+    if (reason(PlanReason::Kind::NothingToDo))
+        return outline().verdict;
     if (decision() == Plan::Decision::Refuse)
         return tr("The plan is refused for the reasons below.");
     return whyNoSteps();
@@ -366,11 +407,8 @@ void GuideDraft::setDone(const QString &note, bool isDone)
 
 int GuideDraft::openTasks() const
 {
-    if (!plan())
-        return 0;
-    return static_cast<int>(std::ranges::count_if(m_prepared->tasks, [this](const PlanTask &task) {
-        return task.due == PlanTask::Due::Before && task.laterStage.isEmpty() && !isDone(task.id);
-    }));
+    return static_cast<int>(std::ranges::count_if(outline().first.lines,
+                                                  [this](const PlanOutline::Line &task) { return !isDone(task.id); }));
 }
 
 QString GuideDraft::addOutput(const QString &host, const QString &text)

@@ -36,7 +36,17 @@ public:
 
     /// Call with each new state, at most once a second. Another cluster or product resets all choices, and reads the
     /// product's upgrade rules.
-    void setState(ClusterKey cluster, const ClusterStatePtr &state);
+    void setState(ClusterKey cluster, const ClusterStatePtr &state, std::optional<TrialResult> trial = {},
+                  std::vector<PastRollback> rollbacks = {});
+    /// After the known releases have changed.
+    void reloadRules();
+    bool hasTrial() const { return m_request.trial.has_value(); }
+    /// The plan's reason or remark of this kind; null if there is none.
+    const PlanReason *reason(PlanReason::Kind kind) const { return plan() ? findReason(*plan(), kind) : nullptr; }
+    /// `Bring node1 and node3 to 10.12.1…`; empty unless an upgrade is half done.
+    QString offerToFinish() const;
+    /// Whether the chosen version is that of a half-done upgrade.
+    bool isFinishing() const { return plan() && plan()->to == m_halfDone; }
     /// Null before the first state.
     const ClusterStatePtr &state() const { return m_state; }
 
@@ -70,7 +80,6 @@ public:
     /// For upgrades, with the user's answers taken into account. Null: no upgrade, or its version is none yet.
     const Plan *plan() const { return m_prepared && m_prepared->hasUpgradePlan ? &m_prepared->plan : nullptr; }
     const std::vector<Check> &checks() const;
-    std::vector<Blocker> blockers() const;
     /// Null while isChecking().
     const Preparation *prepared() const { return m_prepared.get(); }
     PlanOutline outline(bool showsQuestions = false) const;
@@ -113,6 +122,7 @@ private:
     const ProcedureBook *book() const;
     std::vector<VersionOffer> offers() const;
     void chooseDefaults();
+    std::optional<Version> likelyVersion() const;
     /// After a change that outdates the steps.
     void revise();
     void refresh();
@@ -122,7 +132,9 @@ private:
     ClusterKey m_cluster;
     ClusterStatePtr m_state;
     std::optional<Version> m_running; ///< the lowest version of all nodes in m_state
-    QString m_product;                ///< of m_rules
+    std::optional<Version> m_halfDone;
+    bool m_isVersionChosen = false; ///< by the user; until then it follows the cluster
+    QString m_product;              ///< of m_rules
     std::shared_ptr<const GuideRules> m_rules;
     GuideRequest m_request;
     /// Always for this cluster and procedure, but for a large cluster it may lag behind the other choices.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The guide page before a procedure begins.
 #include "guide/plan/PlanWording.h"
+#include "guide/plan/TrialWording.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -73,18 +74,23 @@ public:
             addChecks();
             return std::move(m_sections);
         }
+        addCircumstances();
+        if (m_draft.reason(PlanReason::Kind::NothingToDo))
+            return std::move(m_sections);
         addOutlook();
         addBlockers();
-        // What blocks the plan takes the room of the lesser things above the questions.
-        if (!m_outline.blockers.empty())
-            addConditions();
-        addFailed();
-        addWarnings();
+        if (isFailureNews())
+            addFailed();
+        addTrial();
+        addFirstThings();
+        addConditions();
         addSteps();
-        if (m_outline.blockers.empty())
-            addConditions();
-        addTasks();
+        for (const PlanOutline::Section &each : m_outline.tasks)
+            add({.id = each.id, .heading = each.heading, .rows = outlineRows(each.lines)});
+        if (!isFailureNews())
+            addFailed();
         addChecks();
+        addAnswered();
         for (const PlanOutline::Section &each : m_outline.background)
             add({.id = each.id,
                  .heading = each.heading,
@@ -101,29 +107,95 @@ private:
             m_sections.push_back(std::move(section));
     }
 
-    void addOutlook()
+    void addCircumstances()
     {
-        GuideSection section{.id = u"outlook"_s,
-                             .heading = GuideSections::tr("What will happen"),
-                             .rows = outlineRows(m_outline.answers)};
-        if (m_draft.plan()) {
-            section.caption = m_wording.way(*m_draft.plan());
-            addPath(section);
+        GuideSection section{.id = u"circumstances"_s, .rows = outlineRows(m_outline.circumstances)};
+        for (GuideRow &row : section.rows) {
+            if (row.id == "plan.not_now"_L1) {
+                section.heading = m_outline.verdict;
+                section.alert = row.mark = GuideMark::Bad;
+            } else if (row.id == "plan.half_done"_L1 && !m_draft.isFinishing()) {
+                row.id = m_draft.reason(PlanReason::Kind::HalfDone)->values[u"to"_s];
+                row.actions = {{u"finish"_s, m_draft.offerToFinish()}};
+            }
         }
         add(std::move(section));
     }
 
-    void addWarnings()
+    void addOutlook()
     {
-        GuideSection section{.id = u"warnings"_s,
-                             .rows = outlineRows(m_outline.warnings),
-                             .isJoined = !m_sections.empty() && m_sections.back().id == "outlook"_L1};
-        if (const std::vector<Check> &all = m_draft.checks(); !all.empty())
-            section.rows.push_back(
-                {.mark = markOf(std::ranges::max(all, {}, &Check::result).result),
-                 .text = GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(all.size()))
-                             .arg(std::ranges::count(all, Check::Result::Pass, &Check::result))});
+        GuideSection section{.id = u"outlook"_s};
+        for (const PlanOutline::Answer &answer : m_outline.answers) {
+            const QStringList below =
+                QStringList{answer.caption.isEmpty() ? answer.text : answer.caption} + answer.details;
+            section.rows.push_back({.text = answer.headline, .details = {shown(below.join(u' '))}, .isLarge = true});
+        }
         add(std::move(section));
+        if (m_draft.plan())
+            addPath();
+    }
+
+    void addTrial()
+    {
+        const TrialResult *trial = m_draft.plan() && m_draft.plan()->trial ? &*m_draft.plan()->trial : nullptr;
+        GuideSection section{
+            .id = u"trial"_s, .heading = m_outline.trial.heading, .rows = outlineRows(m_outline.trial.lines)};
+        if (trial)
+            section.caption =
+                GuideSections::tr("%1, on %2").arg(words::moment(trial->at), Wording::plain(trial->host, 40));
+        section.actions = {
+            m_draft.hasTrial() ? GuideRow::Action{u"forget"_s, GuideSections::tr("Forget…")}
+                               : GuideRow::Action{u"result"_s, GuideSections::tr("Open Result…")},
+            {u"try"_s, m_draft.hasTrial() ? GuideSections::tr("Try Again…") : GuideSections::tr("Try on a Copy…")}};
+        add(std::move(section));
+        if (!trial || trial->verdict() == TrialResult::Verdict::Failed)
+            return;
+        GuideSection table{.id = u"migrations"_s, .isJoined = true};
+        // What has to be done first needs the room more.
+        table.isFolded =
+            !m_outline.circumstances.empty() || m_outline.first.lines.size() + m_outline.warnings.size() > 3;
+        if (table.isFolded)
+            table.heading = GuideSections::tr("The longest migrations");
+        for (const TrialRow &row : trialRows(*trial, 3, words::wording()))
+            table.rows.push_back(
+                {.text = row.name,
+                 .cells = {row.took, row.blocks},
+                 .bar = GuideRow::Bar{row.seconds / std::max(trial->migrationSeconds(), 0.001), row.isBlocking}});
+        if (!table.rows.empty())
+            table.rows.insert(table.rows.begin(), {.details = {GuideSections::tr("Migration")},
+                                                   .cells = {GuideSections::tr("Took"), GuideSections::tr("Blocks")},
+                                                   .bar = GuideRow::Bar()});
+        add(std::move(table));
+        add({.id = u"limits"_s, .rows = {{.details = {trialLimits(words::wording())}}}, .isJoined = true});
+    }
+
+    /// For an upgrade, this is the last card in sight.
+    void addFirstThings()
+    {
+        GuideSection section{.id = u"tasks"_s,
+                             .heading = m_outline.first.lines.empty() ? QString() : m_outline.first.heading,
+                             .rows = outlineRows(m_outline.first.lines, GuideMark::None)};
+        for (GuideRow &row : section.rows)
+            row.tick = m_draft.isDone(row.id);
+        std::ranges::move(outlineRows(m_outline.warnings), std::back_inserter(section.rows));
+        for (const Check &check : m_outline.checks) {
+            if (m_draft.plan() && check.isBlocking && check.result == Check::Result::Warn)
+                section.rows.push_back({.mark = GuideMark::Warning, .text = shown(check.message)});
+        }
+        const std::vector<Check> &all = m_draft.checks();
+        const QString passed = GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(all.size()))
+                                   .arg(std::ranges::count(all, Check::Result::Pass, &Check::result));
+        if (!m_draft.plan() && !all.empty())
+            section.rows.push_back({.mark = markOf(std::ranges::max(all, {}, &Check::result).result), .text = passed});
+        const std::size_t before = m_sections.size();
+        add(std::move(section));
+        if (m_draft.plan())
+            m_sections.push_back(
+                {.id = u"rest"_s,
+                 .heading = GuideSections::tr("Steps, and changes that may concern you · %1").arg(passed),
+                 .isFolded = true,
+                 .isJoined = m_sections.size() > before,
+                 .foldsRest = true});
     }
 
     void addBlockers()
@@ -141,12 +213,12 @@ private:
             return;
         section.heading =
             GuideSections::tr("%n thing(s) to fix before you start", nullptr, static_cast<int>(section.rows.size()));
-        section.rows.back().actions.push_back(
-            {.id = u"check"_s, .text = GuideSections::tr("Check again"), .isLink = true});
+        if (section.rows.size() > 1 || !m_draft.reason(PlanReason::Kind::TrialFailed))
+            section.actions = {{u"check"_s, GuideSections::tr("Check again")}};
         add(std::move(section));
     }
 
-    void addPath(GuideSection &section) const
+    void addPath()
     {
         const Plan &plan = *m_draft.plan();
         if (plan.path.empty() || (plan.path.size() == 1 && plan.path.front().version == plan.to))
@@ -163,45 +235,46 @@ private:
         if (plan.path.front().isPatchKnown)
             row.actions.push_back({u"stage"_s, GuideSections::tr("Plan %1 first").arg(row.id),
                                    GuideSections::tr("Make the first stage the wanted version")});
-        section.rows.push_back(std::move(row));
+        add({.id = u"path"_s, .rows = {row}});
+    }
+
+    static GuideRow questionRow(const PlanQuestion &question)
+    {
+        return {.id = question.condition,
+                .text = question.text.isEmpty()
+                            ? GuideSections::tr("Does this apply to your cluster: %1?").arg(shown(question.condition))
+                            : shown(question.text)};
     }
 
     void addConditions()
     {
-        GuideSection asked{.id = u"conditions"_s};
-        GuideSection known{.id = u"answered"_s, .isFolded = true};
-        for (const PlanQuestion &question : m_draft.conditions()) {
-            GuideRow row{
-                .id = question.condition,
-                .text = question.text.isEmpty()
-                            ? GuideSections::tr("Does this apply to your cluster: %1?").arg(shown(question.condition))
-                            : shown(question.text)};
-            if (question.relevance == Relevance::Asked) {
-                QStringList reasons = question.reasons;
-                reasons.removeIf([this](const QString &reason) {
-                    return !m_outline.answers.empty() && m_outline.answers.back().details.contains(reason);
-                });
-                row.details << (reasons.isEmpty() ? GuideSections::tr("It decides what can be undone.")
-                                                  : shown(reasons.join(u' ')));
-                if (question.seen.contains(u"ownPlugins"_s))
-                    row.details << seenFor(question);
-                row.answer = m_draft.answer(question.condition);
-                asked.rows.push_back(std::move(row));
-            } else {
-                row.details << (question.relevance == Relevance::Applies ? GuideSections::tr("Yes")
-                                                                         : GuideSections::tr("No")) +
-                                   u" · "_s + seenFor(question);
-                known.rows.push_back(std::move(row));
-            }
+        GuideSection section{
+            .id = u"conditions"_s,
+            .heading = GuideSections::tr("Changes that matter only to some sites (%1)").arg(m_outline.questions.size()),
+            .isFolded = true};
+        for (const PlanQuestion &question : m_outline.questions) {
+            GuideRow &row = section.rows.emplace_back(questionRow(question));
+            row.details << shown(
+                question.reasons.value(0, GuideSections::tr("It decides whether a point above applies.")));
+            if (question.seen.contains(u"ownPlugins"_s))
+                row.details << seenFor(question);
+            row.answer = m_draft.answer(question.condition);
         }
-        asked.heading = GuideSections::tr("%n question(s)", nullptr, static_cast<int>(asked.rows.size()));
-        if (!known.rows.empty())
-            asked.caption =
-                GuideSections::tr("%n more answered from your cluster", nullptr, static_cast<int>(known.rows.size()));
-        known.heading = GuideSections::tr("Answered from your cluster (%1)").arg(known.rows.size());
-        known.isJoined = !asked.rows.empty();
-        add(std::move(asked));
-        add(std::move(known));
+        add(std::move(section));
+    }
+
+    void addAnswered()
+    {
+        GuideSection section{.id = u"answered"_s, .isFolded = true, .isJoined = true};
+        for (const PlanQuestion &question : m_draft.conditions()) {
+            if (question.relevance == Relevance::Asked)
+                continue;
+            const QString answer =
+                question.relevance == Relevance::Applies ? GuideSections::tr("Yes") : GuideSections::tr("No");
+            section.rows.emplace_back(questionRow(question)).details << answer + u" · "_s + seenFor(question);
+        }
+        section.heading = GuideSections::tr("Answered from your cluster (%1)").arg(section.rows.size());
+        add(std::move(section));
     }
 
     QString seenFor(const PlanQuestion &question) const
@@ -219,19 +292,6 @@ private:
                 parts << it.key() + u" = "_s + *it;
         }
         return shown(parts.join(u" · "_s));
-    }
-
-    void addTasks()
-    {
-        for (const PlanOutline::Section &each : m_outline.tasks) {
-            const bool isNow = each.id == "tasks"_L1;
-            GuideSection section{.id = each.id,
-                                 .heading = each.heading,
-                                 .rows = outlineRows(each.lines, isNow ? GuideMark::None : GuideMark::Waiting)};
-            for (GuideRow &row : section.rows)
-                row.tick = isNow ? std::optional(m_draft.isDone(row.id)) : std::nullopt;
-            add(std::move(section));
-        }
     }
 
     /// Worst first. Checks with one cause say the same, and share a row.
@@ -261,10 +321,19 @@ private:
         add(std::move(section));
     }
 
-    /// Below what blocks the plan, they would mostly repeat it.
+    /// Below what blocks or delays the plan, failed checks would mostly repeat it.
+    bool isFailureNews() const
+    {
+        const bool isProblemSaid =
+            m_draft.reason(PlanReason::Kind::NotNow) || m_draft.reason(PlanReason::Kind::HalfDone);
+        return m_outline.blockers.empty() && std::ranges::any_of(m_outline.checks, [isProblemSaid](const Check &check) {
+                   return check.result == Check::Result::Fail && !(isProblemSaid && check.id == "nodes.findings"_L1);
+               });
+    }
+
     void addFailed()
     {
-        const bool isFirst = m_draft.isAudit() || m_outline.blockers.empty();
+        const bool isFirst = m_draft.isAudit() || isFailureNews();
         addGroup(GuideMark::Bad, {.id = u"failed"_s,
                                   .heading = GuideSections::tr("Checks that failed (%1)"),
                                   .isFolded = !isFirst,
@@ -329,6 +398,7 @@ private:
             return;
         GuideSection section{.id = u"steps"_s,
                              .heading = GuideSections::tr("Steps (%1)").arg(steps->steps.size()),
+                             .note = m_draft.plan() ? m_wording.way(*m_draft.plan()) : QString(),
                              .isFolded = m_draft.isUpgrade(),
                              .isJoined = true};
         for (std::size_t i = 0; i < std::min(steps->steps.size(), MostSteps + 1); ++i)

@@ -11,8 +11,8 @@ namespace rollcall::guide_sections {
 // The content of the guide page. The comments name the actions and ticks that the page has to handle.
 
 /// Before a procedure: what speaks against it, what to do first, the checks and the steps. Actions: `stage` (the row is
-/// a version to plan first), `output` (of the row's host). Also `major`, `hosts` and `check`. Ticks of the section
-/// `tasks`.
+/// a version to plan first), `output` (of the row's host). Also `major`, `hosts`, `check`, `try`, `result` and
+/// `forget`. Ticks of the section `tasks`.
 std::vector<GuideSection> plan(const GuideDraft &draft);
 /// The tasks that are due at a step, or after the last. It may have no rows.
 GuideSection tasks(const ProcedurePlan &steps, std::size_t step);

@@ -4,12 +4,16 @@
 
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
+#include "guide/rollout/PastRollbacks.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "platform/BackgroundTask.h"
+#include "platform/SavedFile.h"
 #include "ui/models/Words.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
+#include <QJsonDocument>
 #include <algorithm>
 
 namespace rollcall {
@@ -82,10 +86,11 @@ GuideSessions::~GuideSessions() = default;
 
 void GuideSessions::search()
 {
-    runInBackground<std::vector<Interrupted>>(
-        this, [folder = m_places.journals] { return interruptedIn(folder); },
-        [this](std::vector<Interrupted> &&found) {
-            m_interrupted = std::move(found);
+    using Found = std::pair<std::vector<Interrupted>, std::vector<PastRollback>>;
+    runInBackground<Found>(
+        this, [folder = m_places.journals] { return Found(interruptedIn(folder), pastRollbacksIn(folder)); },
+        [this](Found &&found) {
+            std::tie(m_interrupted, m_rollbacks) = std::move(found);
             m_isSearched = true;
             announceAll();
         });
@@ -149,6 +154,8 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
     m_sessions.erase(cluster);
     GuideSession &session = *m_sessions.emplace(cluster, std::move(opened).value()).first->second;
     connect(&session, &GuideSession::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
+    if (const std::optional<PastRollback> rollback = pastRollbackOf(session.state()))
+        m_rollbacks.insert(m_rollbacks.begin(), *rollback);
     // Not only with the next answer: what is known already may be enough.
     session.observe();
     Q_EMIT changed(cluster);
@@ -176,6 +183,45 @@ void GuideSessions::close(ClusterKey cluster)
         return;
     m_sessions.erase(cluster);
     Q_EMIT changed(cluster);
+}
+
+std::vector<PastRollback> GuideSessions::rollbacks(ClusterKey cluster) const
+{
+    std::vector<PastRollback> own = m_rollbacks;
+    std::erase_if(own, [&](const PastRollback &each) { return each.cluster != m_clusters.state(cluster)->file->name; });
+    return own;
+}
+
+QString GuideSessions::trialPath(ClusterKey cluster) const
+{
+    const QString path = isRehearsal(cluster) ? QString() : m_clusters.path(cluster);
+    const QByteArray identity = (path.isEmpty() ? m_clusters.state(cluster)->file->name : path).toUtf8();
+    const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex().left(16);
+    return u"%1/trial-%2.json"_s.arg(m_places.journals, QString::fromLatin1(hash));
+}
+
+const std::optional<TrialResult> &GuideSessions::trial(ClusterKey cluster)
+{
+    const auto [kept, isNew] = m_trials.try_emplace(trialPath(cluster));
+    if (isNew) {
+        if (const Result<TrialResult> loaded = loadTrialResult(kept->first))
+            kept->second = loaded.value();
+    }
+    return kept->second;
+}
+
+Result<void> GuideSessions::keepTrial(const QString &path, const std::optional<TrialResult> &trial)
+{
+    m_trials[path] = trial;
+    announceAll();
+    Result<void> kept;
+    if (trial) {
+        QDir().mkpath(m_places.journals);
+        kept = savePrivateFile(path, QJsonDocument(toJson(*trial)).toJson());
+    } else if (QFile file(path); file.exists() && !file.remove()) {
+        kept = Error{u"file.unwritable"_s, file.errorString()};
+    }
+    return kept ? kept : Error{kept.error().code, u"%1: %2"_s.arg(path, kept.error().message)};
 }
 
 QStringList GuideSessions::rehearsal(ClusterKey cluster) const

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/plan/VersionOffers.h"
+#include "trial/TrialResult.h"
 #include "ui/models/GuideSession.h"
 
 #include <functional>
@@ -66,6 +68,14 @@ public:
     /// Forgets a procedure that is over.
     void close(ClusterKey cluster);
 
+    /// The cluster's, latest first.
+    std::vector<PastRollback> rollbacks(ClusterKey cluster) const;
+    /// Where the cluster's last trial is kept. Unlike its key, this outlasts closing the cluster.
+    QString trialPath(ClusterKey cluster) const;
+    const std::optional<TrialResult> &trial(ClusterKey cluster);
+    /// Without a trial, it forgets the last one. After an error, the change holds until the program ends.
+    Result<void> keepTrial(const QString &path, const std::optional<TrialResult> &trial);
+
     bool isRehearsal(ClusterKey cluster) const { return m_rehearsal.isOf && m_rehearsal.isOf(cluster); }
     /// Commands for the built-in cluster that do the user's part of the current step. Empty: it is another cluster, or
     /// the step changes nothing there.
@@ -94,6 +104,8 @@ private:
     Rehearsal m_rehearsal;
     std::map<ClusterKey, std::unique_ptr<GuideSession>> m_sessions;
     std::vector<Interrupted> m_interrupted; ///< latest first
+    std::vector<PastRollback> m_rollbacks;
+    std::map<QString, std::optional<TrialResult>> m_trials; ///< by path
     bool m_isSearched = false;
     HostAccess *m_hosts;
 };

@@ -35,6 +35,13 @@ struct GuideRow
         bool operator==(const Action &) const = default;
     };
 
+    struct Bar
+    {
+        double share = 0; ///< of the full length
+        bool isWarning = false;
+        bool operator==(const Bar &) const = default;
+    };
+
     QString id = {}; ///< of what it is about; unique on the page if the row has a tick box, a field or a button
     GuideMark mark = GuideMark::None;
     QString text = {};
@@ -47,6 +54,8 @@ struct GuideRow
     QString message = {};                   ///< to send to somebody, with a button that copies it
     std::optional<GuideAnswer> answer = {}; ///< absent: it is no such question
     QStringList cells = {};                 ///< further columns beside the text; without a text, their headings
+    std::optional<Bar> bar = {};            ///< between the text and the cells
+    bool isLarge = false;                   ///< such rows stand side by side
     bool operator==(const GuideRow &) const = default;
 };
 
@@ -56,11 +65,13 @@ struct GuideSection
     QString heading = {}; ///< empty: none, and it cannot be folded
     QString note = {};    ///< below the heading; empty: none
     std::vector<GuideRow> rows = {};
-    bool isFolded = false;             ///< at first
-    bool isCondition = false;          ///< belongs beside the step if there is room
-    bool isJoined = false;             ///< continues the card of the section before it
-    QString caption = {};              ///< at the right of the heading
-    GuideMark alert = GuideMark::None; ///< tints its card
+    bool isFolded = false;                      ///< at first
+    bool isCondition = false;                   ///< belongs beside the step if there is room
+    bool isJoined = false;                      ///< continues the card of the section before it
+    QString caption = {};                       ///< at the right of the heading
+    GuideMark alert = GuideMark::None;          ///< tints its card
+    std::vector<GuideRow::Action> actions = {}; ///< links at the right of the heading
+    bool foldsRest = false;                     ///< the sections after it are shown only while it is open
     bool operator==(const GuideSection &) const = default;
 };
 

@@ -199,6 +199,8 @@ QString markdown(const GuideDraft &draft)
     QString markdown = draft.isAudit()
                            ? QString(u"# "_s + copy_text::escaped(title) + u'\n')
                            : planPage(*draft.prepared(), outline, title, PlanForm::Markdown, words::wording());
+    if (draft.reason(PlanReason::Kind::NothingToDo))
+        return markdown;
     markdown += checksMarkdown(draft.isAudit() ? draft.checks() : outline.checks);
     if (draft.steps())
         markdown += stepsMarkdown(*draft.steps());

@@ -81,7 +81,7 @@ const PlanReason *disruptionOf(const Plan &plan)
     const auto found = std::ranges::find_if(plan.remarks, [](const PlanReason &remark) {
         using enum PlanReason::Kind;
         return remark.kind == BlocksReads || remark.kind == LocksUnknown || remark.kind == StopsParts ||
-               remark.kind == PeersUnknown;
+               remark.kind == PeersUnknown || remark.kind == BlocksWrites;
     });
     return found == plan.remarks.end() ? nullptr : &*found;
 }

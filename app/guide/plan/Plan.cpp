@@ -53,6 +53,26 @@ bool hasDowntime(const Plan &plan)
            std::ranges::count(plan.remarks, PlanReason::Kind::Downtime, &PlanReason::kind) > 0;
 }
 
+const PlanReason *findReason(const Plan &plan, PlanReason::Kind kind)
+{
+    for (const std::vector<PlanReason> *list : {&plan.reasons, &plan.remarks}) {
+        if (const auto found = std::ranges::find(*list, kind, &PlanReason::kind); found != list->end())
+            return &*found;
+    }
+    return nullptr;
+}
+
+void addReason(Plan &plan, PlanReason reason)
+{
+    using enum PlanReason::Weight;
+    if (reason.weight != Remark)
+        plan.decision =
+            std::max(plan.decision, reason.weight == Refusal ? Plan::Decision::Refuse : Plan::Decision::Warn);
+    std::vector<PlanReason> &list = reason.weight == Remark ? plan.remarks : plan.reasons;
+    const auto place = std::ranges::lower_bound(list, reason.weight, std::greater(), &PlanReason::weight);
+    list.insert(place, std::move(reason));
+}
+
 QString decisionName(Plan::Decision decision)
 {
     switch (decision) {

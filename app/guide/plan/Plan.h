@@ -74,6 +74,10 @@ Plan::Decision decisionWith(const Plan &plan, const std::vector<Check> &prefligh
 /// The notes, then the changelog.
 std::vector<PlanNote> allNotes(const Plan &plan);
 bool hasDowntime(const Plan &plan);
+/// The first reason or remark of this kind; null if there is none.
+const PlanReason *findReason(const Plan &plan, PlanReason::Kind kind);
+/// Puts it first among those of its weight, and adjusts the decision.
+void addReason(Plan &plan, PlanReason reason);
 
 /// `go`, `warn`, `refuse`
 QString decisionName(Plan::Decision decision);

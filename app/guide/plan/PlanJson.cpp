@@ -3,6 +3,7 @@
 #include "guide/plan/PlanJson.h"
 
 #include "guide/plan/Disruption.h"
+#include "guide/plan/PlanTrial.h"
 #include "guide/plan/PlanWording.h"
 
 #include <QJsonArray>
@@ -70,6 +71,18 @@ QJsonArray toJson(const std::vector<PlanNote> &notes)
     return rows;
 }
 
+QJsonValue blockedJson(const TrialResult *trial)
+{
+    if (!trial)
+        return {};
+    QJsonArray rows;
+    for (const BlockedTime &time : blockedTimesOf(*trial))
+        rows.append(QJsonObject{{u"blocks"_s, time.blocksReads ? u"reads"_s : u"writes"_s},
+                                {u"seconds"_s, time.seconds},
+                                {u"tables"_s, QJsonArray::fromStringList(time.tables)}});
+    return rows;
+}
+
 } // namespace
 
 QJsonObject toJson(const Plan &plan)
@@ -93,6 +106,8 @@ QJsonObject toJson(const Plan &plan)
         {u"changelog"_s, toJson(plan.changelog)},
         {u"asOf"_s, plan.asOf.toString(Qt::ISODate)},
         {u"source"_s, textOrNull(plan.source)},
+        {u"trial"_s, plan.trial ? QJsonValue(toJson(*plan.trial)) : QJsonValue()},
+        {u"blocked"_s, blockedJson(measurementOf(plan))},
     };
 }
 
@@ -117,9 +132,11 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
         versions.append(QJsonObject{{u"version"_s, offer.release.latest.toString()},
                                     {u"supportEnds"_s, textOrNull(offer.release.supportEnds.toString(Qt::ISODate))},
                                     {u"extended"_s, offer.release.isExtended},
+                                    {u"rolledBackAt"_s, textOrNull(offer.rolledBackAt.toUTC().toString(Qt::ISODate))},
                                     {u"recommended"_s, offer.isRecommended}});
     QJsonObject json = toJson(prepared.plan);
     json.insert(u"decision"_s, decisionName(prepared.decision));
+    json.insert(u"verdict"_s, outline.verdict);
     json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());
     json.insert(u"mayCutOff"_s, hasDowntime(prepared.plan) || !prepared.steps->ok() || isBeyondData(prepared.plan) ||
                                     disruptionOf(prepared.plan) != nullptr);

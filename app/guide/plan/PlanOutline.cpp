@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanOutline.h"
 
-#include "guide/plan/Disruption.h"
+#include "guide/plan/PlanAnswers.h"
+#include "guide/plan/PlanTrial.h"
 #include "guide/plan/PlanWording.h"
+#include "guide/plan/TrialWording.h"
 #include "health/wording/Phrases.h"
 
 #include <algorithm>
@@ -14,18 +16,29 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-int estimatedMinutes(const ProcedurePlan &plan, Milliseconds soak)
-{
-    const std::chrono::minutes steps(std::ssize(plan.steps) + plan.request.values.value(u"replicas"_s).toInt());
-    const auto soaks = std::ranges::count_if(plan.steps, &ProcedureStep::isSoak);
-    const auto minutes = static_cast<int>(std::chrono::ceil<std::chrono::minutes>(steps + soaks * soak).count());
-    return minutes <= 10 ? minutes : (minutes + 4) / 5 * 5;
-}
-
 bool isSameMinimum(const PlanReason &reason, const PlanTask &task)
 {
     const QString software = reason.values.value(u"software"_s);
     return !software.isEmpty() && task.title.startsWith(QString(software + u' ' + reason.values.value(u"version"_s)));
+}
+
+bool isTaskFor(const PlanReason &reason, const PlanTask &task)
+{
+    return task.title == reason.values.value(u"title"_s) || isSameMinimum(reason, task);
+}
+
+/// Whether a task is due now, and is either known to apply or too important to wait for an answer.
+bool comesFirst(const Plan &plan, const PlanTask &task, const QSet<QString> &affirmed)
+{
+    const auto isItsMigration = [&task](const PlanNote &row) {
+        return row.note.id == task.id && row.note.kind == "migration"_L1;
+    };
+    if (task.due != PlanTask::Due::Before || !task.laterStage.isEmpty())
+        return false;
+    if (std::ranges::any_of(plan.reasons, [&task](const PlanReason &reason) { return isTaskFor(reason, task); }))
+        return true;
+    const bool wasTried = plan.trial && std::ranges::any_of(plan.notes, isItsMigration);
+    return !wasTried && (task.condition.isEmpty() || affirmed.contains(task.condition));
 }
 
 /// Words a plan in the order in which it is read, and leaves out what it has said before.
@@ -42,22 +55,37 @@ public:
     {
         const Plan &plan = prepared.plan;
         m_steps = prepared.steps->ok() ? &prepared.steps->value() : nullptr;
-        const bool hasWay =
-            !plan.path.empty() && (plan.decision != Plan::Decision::Refuse || plan.path.front().version == plan.to);
-        if (prepared.hasUpgradePlan ? hasWay : m_steps != nullptr)
-            m_made.answers = {downtime(plan), duration(plan, options.soak), wayBack(plan)};
+        if (const PlanReason *done = findReason(plan, Kind::NothingToDo)) {
+            m_made.verdict = say(prepared.isUpToDate ? QT_TRANSLATE_NOOP("Wording", "You are up to date")
+                                                     : QT_TRANSLATE_NOOP("Wording", "Nothing to do"));
+            m_made.circumstances = {
+                {say(*done),
+                 asOneLine({prepared.isUpToDate
+                                ? say(QT_TRANSLATE_NOOP("Wording", "Rollcall knows no newer patch of this release."))
+                                : QString()}),
+                 Tone::Good, done->code()}};
+            return std::move(m_made);
+        }
+        m_made.verdict = prepared.decision == Plan::Decision::Warn && findReason(plan, Kind::NotNow)
+                             ? say(QT_TRANSLATE_NOOP("Wording", "Not now"))
+                             : PlanWording(m_wording).decision(prepared.decision);
+        const bool hasWay = !plan.path.empty() && !findReason(plan, Kind::TrialFailed) &&
+                            (plan.decision != Plan::Decision::Refuse || plan.path.front().version == plan.to);
+        if (prepared.hasUpgradePlan ? hasWay : m_steps != nullptr) {
+            addAnswers(m_made, prepared, options.soak, m_wording);
+            omit(plan, Kind::Downtime);
+        }
+        for (const Line &answer : m_made.answers)
+            m_said.unite({answer.details.begin(), answer.details.end()}).insert(answer.text);
         m_made.blockers = blockersOf(prepared, m_wording);
         for (const Blocker &blocker : m_made.blockers)
             m_said.insert(blocker.text);
         m_made.checks = distinctChecks(prepared.checks);
         std::erase_if(m_made.checks, [this](const Check &check) { return m_said.contains(check.message); });
-        for (const PlanQuestion &question : prepared.questions) {
-            if (options.showsQuestions && question.relevance == Relevance::Asked)
-                m_said.unite({question.reasons.begin(), question.reasons.end()});
-        }
+        addCircumstances(plan);
+        addTrial(prepared);
         addWarnings(prepared);
-        for (const PlanTask &task : prepared.tasks)
-            addTask(plan, task);
+        addTasks(prepared, options);
         addNotes(plan);
         addSources(prepared);
         return std::move(m_made);
@@ -95,78 +123,50 @@ private:
         section->lines.push_back(std::move(line));
     }
 
-    Line downtime(const Plan &plan)
+    /// For what is said in other words.
+    void omit(const Plan &plan, Kind kind)
     {
-        const auto remark = std::ranges::find(plan.remarks, Kind::Downtime, &PlanReason::kind);
-        if (hasDowntime(plan))
-            return {once(say(remark == plan.remarks.end() ? PlanReason{Kind::Downtime} : *remark)), {}, Tone::Warning};
-        if (!m_steps)
-            return {say(QT_TRANSLATE_NOOP("Wording", "Without steps, it is unknown whether users are cut off.")),
-                    {},
-                    Tone::Unknown};
-        const PlanReason *risk = disruptionOf(plan);
-        const bool isRiskKnown = risk && (risk->kind == Kind::BlocksReads || risk->kind == Kind::StopsParts);
-        if (isBeyondData(plan))
-            return {say(QT_TRANSLATE_NOOP(
-                        "Wording",
-                        "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
-                    asOneLine({isRiskKnown ? once(say(*risk)) : QString()}), Tone::Unknown};
-        const bool failsWhileMixed = std::ranges::count(plan.reasons, Kind::RollingFault, &PlanReason::kind) > 0;
-        const QString also = failsWhileMixed
-                                 ? say(QT_TRANSLATE_NOOP("Wording", "Some requests can fail while two versions run."))
-                                 : QString();
-        if (risk)
-            return {asOneLine({once(say(*risk)), also}).value(0), {}, isRiskKnown ? Tone::Warning : Tone::Unknown};
-        if (failsWhileMixed)
-            return {say(QT_TRANSLATE_NOOP(
-                        "Wording", "No step cuts users off, but some requests can fail while two versions run.")),
-                    {},
-                    Tone::Warning};
-        return {say(QT_TRANSLATE_NOOP("Wording", "No step cuts users off.")), {}, Tone::Good};
+        if (const PlanReason *reason = findReason(plan, kind))
+            m_said.insert(say(*reason));
     }
 
-    Line duration(const Plan &plan, Milliseconds soak)
+    void addCircumstances(const Plan &plan)
     {
-        if (!m_steps || isBeyondData(plan))
-            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")), {}, Tone::Unknown};
-        const bool copies = m_steps->step(u"rebuild-replica"_s) ||
-                            std::ranges::count(m_steps->steps, u"backup"_s, &ProcedureStep::name) > 0;
-        m_made.minutes = estimatedMinutes(*m_steps, soak);
-        return {say(plan.path.size() > 1 ? QT_TRANSLATE_NOOP("Wording", "The first stage takes about {value}.")
-                                         : QT_TRANSLATE_NOOP("Wording", "It takes about {value}."),
-                    m_phrases.duration(std::chrono::minutes(*m_made.minutes))),
-                asOneLine({say(QT_TRANSLATE_NOOP("Wording", "That is a minute a step, plus soak time.")),
-                           copies ? say(QT_TRANSLATE_NOOP("Wording", "A large database takes longer.")) : QString()}),
-                Tone::Good};
-    }
-
-    Line wayBack(const Plan &plan)
-    {
-        if (!m_steps)
-            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), {}, Tone::Unknown};
-        if (m_steps->procedure == "database-failover"_L1)
-            return {say(QT_TRANSLATE_NOOP("Wording", "It cannot be undone once the replica is promoted.")),
-                    {},
-                    Tone::Warning};
-        if (m_steps->procedure == "restart"_L1)
-            return {say(QT_TRANSLATE_NOOP("Wording", "A restart leaves nothing to undo.")), {}, Tone::Good};
-        if (!isUpgradeProcedure(m_steps->procedure))
-            return {say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")), {}, Tone::Good};
-        QStringList lasting;
-        for (const PlanNote &row : allNotes(plan)) {
-            if (row.note.isIrreversible && row.part != PlanNote::Part::NotConcerned)
-                lasting << once(row.note.title);
+        omit(plan, Kind::VersionsDiffer);
+        if (findReason(plan, Kind::HalfDone)) // that would be a third version
+            omit(plan, Kind::NewerPatch);
+        if (!m_made.blockers.empty())
+            omit(plan, Kind::NotNow);
+        for (const Kind kind : {Kind::NotNow, Kind::HalfDone, Kind::RolledBack}) {
+            if (const PlanReason *reason = findReason(plan, kind); reason && !m_said.contains(say(*reason)))
+                m_made.circumstances.push_back({once(say(*reason)), {}, Tone::Warning, reason->code()});
         }
-        if (isBeyondData(plan))
-            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), lasting,
-                    Tone::Unknown};
-        if (lasting.isEmpty())
-            return {say(QT_TRANSLATE_NOOP(
-                        "Wording", "It can be rolled back, but undoing migrations may need the database backup.")),
-                    {},
-                    Tone::Good};
-        return {say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back, but a rollback does not undo this:")), lasting,
-                Tone::Warning};
+    }
+
+    void addTrial(const Preparation &prepared)
+    {
+        const Plan &plan = prepared.plan;
+        if (plan.trial) {
+            omit(plan, Kind::TrialWarned);
+            m_made.trial = {u"trial"_s, say(QT_TRANSLATE_NOOP("Wording", "Tried on a copy of your database")),
+                            trialLines(*plan.trial, m_wording)};
+            if (plan.path.size() > 1)
+                m_made.trial.lines.push_back(
+                    {say(QT_TRANSLATE_NOOP("Wording", "Only the first stage, {value}, was tried."),
+                         plan.trial->release),
+                     {},
+                     Tone::Unknown});
+            return;
+        }
+        m_made.trial = {u"trial"_s, say(QT_TRANSLATE_NOOP("Wording", "Not tried on a copy"))};
+        for (const Kind kind : {Kind::TrialOfOtherRelease, Kind::TrialOfOtherSchema, Kind::TrialUnmatched}) {
+            if (const PlanReason *reason = findReason(plan, kind))
+                m_made.trial.lines.push_back({once(say(*reason)), {}, Tone::Warning});
+        }
+        if (prepared.canBeTried && !m_made.answers.empty())
+            m_made.trial.lines.push_back({say(QT_TRANSLATE_NOOP(
+                "Wording",
+                "The answers above are guesses. A trial measures the migrations on a backup, away from production."))});
     }
 
     void addWarnings(const Preparation &prepared)
@@ -181,9 +181,7 @@ private:
         }
         for (const PlanReason &reason : prepared.plan.reasons) {
             const QString title = reason.values.value(u"title"_s);
-            const auto isTask = [&](const PlanTask &task) {
-                return task.title == title || isSameMinimum(reason, task);
-            };
+            const auto isTask = std::bind_front(isTaskFor, std::cref(reason));
             if (m_said.contains(say(reason)) || (!title.isEmpty() && m_said.contains(title)) ||
                 std::ranges::any_of(prepared.tasks, isTask))
                 continue;
@@ -195,17 +193,52 @@ private:
                     ? say(QT_TRANSLATE_NOOP("Wording", "The vendor's documents disagree on {value}."),
                           reason.values.value(u"about"_s))
                     : reason.values.value(u"title"_s, say(reason));
-            m_made.warnings.push_back({once(text), asOneLine({reason.values.value(u"remedy"_s)}), Tone::Warning});
+            const QString advice =
+                reason.kind == Kind::ExtendedTogether
+                    ? say(QT_TRANSLATE_NOOP("Wording", "To avoid the risk, upgrade with downtime."))
+                    : say(QT_TRANSLATE_NOOP("Wording", "This plan goes by: {value}."), reason.values.value(u"used"_s));
+            m_made.warnings.push_back(
+                {asOneLine({once(text), advice}).value(0),
+                 asOneLine({reason.values.value(u"remedy"_s),
+                            say(QT_TRANSLATE_NOOP("Wording", "Only for: {value}."),
+                                title.isEmpty() ? QString() : reason.values.value(u"condition"_s))}),
+                 Tone::Warning});
         }
     }
 
-    void addTask(const Plan &plan, const PlanTask &task)
+    void addTasks(const Preparation &prepared, const PlanOutline::Options &options)
     {
-        const auto blocks = [&task](const PlanReason &each) {
-            return each.kind == Kind::MinimumUnmet && isSameMinimum(each, task);
-        };
-        if (std::ranges::any_of(plan.reasons, blocks))
-            return;
+        m_made.first = {u"tasks"_s, say(QT_TRANSLATE_NOOP("Wording", "Before the upgrade"))};
+        std::vector<const PlanTask *> others;
+        for (const PlanTask &task : prepared.tasks) {
+            const auto blocks = [&task](const PlanReason &each) {
+                return each.kind == Kind::MinimumUnmet && isSameMinimum(each, task);
+            };
+            if (std::ranges::any_of(prepared.plan.reasons, blocks))
+                continue;
+            if (comesFirst(prepared.plan, task, options.affirmed))
+                m_made.first.lines.push_back(lineOf(task));
+            else
+                others.push_back(&task);
+        }
+        for (PlanQuestion question : prepared.questions) {
+            if (!options.showsQuestions || question.relevance != Relevance::Asked)
+                continue;
+            for (QString &reason : question.reasons)
+                reason = once(reason);
+            question.reasons = asOneLine(question.reasons);
+            m_made.questions.push_back(std::move(question));
+        }
+        for (const PlanTask *task : others) {
+            addTask(*task);
+            if (task->due == PlanTask::Due::Before && task->laterStage.isEmpty() && !task->condition.isEmpty())
+                m_made.openConditions << task->condition;
+        }
+        m_made.openConditions.removeDuplicates();
+    }
+
+    void addTask(const PlanTask &task)
+    {
         const std::size_t step = m_steps ? task.stepIn(*m_steps) : 0;
         if (!task.laterStage.isEmpty())
             add(m_made.tasks, task.laterStage,
@@ -215,7 +248,8 @@ private:
         else if (task.due == PlanTask::Due::AfterBackup)
             add(m_made.tasks, u"backed-up"_s, say(QT_TRANSLATE_NOOP("Wording", "After the backup")), lineOf(task));
         else if (step == 0)
-            add(m_made.tasks, u"tasks"_s, say(QT_TRANSLATE_NOOP("Wording", "Before the upgrade")), lineOf(task));
+            add(m_made.tasks, u"possible"_s, say(QT_TRANSLATE_NOOP("Wording", "Before the upgrade, if it applies")),
+                lineOf(task));
         else
             add(m_made.tasks, u"during"_s,
                 say(QT_TRANSLATE_NOOP("Wording", "At step {value}, when the new version first starts"),

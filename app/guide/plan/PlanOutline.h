@@ -18,6 +18,11 @@ struct PlanOutline
         QString id = {};
         QString sql = {};
     };
+    struct Answer : Line
+    {
+        QString headline;     ///< `About 40 s`
+        QString caption = {}; ///< continues the headline, in place of the text
+    };
     struct Section
     {
         QString id;
@@ -28,16 +33,24 @@ struct PlanOutline
     {
         Milliseconds soak = std::chrono::minutes(2);
         bool showsQuestions = false; ///< the reader sees the open questions, each with its reasons
+        QSet<QString> affirmed = {}; ///< the conditions that the user says apply
     };
 
+    QString verdict; ///< `Go, with warnings`, `Not now`, `You are up to date`
     /// Are users cut off, how long will it take, can it be undone? Empty if there is no way to what was asked for.
-    std::vector<Line> answers;
+    std::vector<Answer> answers;
     std::optional<int> minutes;
     std::vector<Blocker> blockers;
+    std::vector<Line>
+        circumstances; ///< a critical problem, a half-done upgrade, a rollback; each id is a reason's code
+    Section trial;     ///< its result, or why there is none; without lines if none is possible
     std::vector<Line> warnings;
-    std::vector<Section> tasks;      ///< by when they are due
-    std::vector<Check> checks;       ///< worst first, without the blockers
-    std::vector<Section> background; ///< shown on request
+    Section first;                       ///< the tasks that are due now and matter here
+    std::vector<PlanQuestion> questions; ///< the open ones, if they are shown
+    QStringList openConditions;          ///< on which further tasks before the upgrade depend
+    std::vector<Section> tasks;          ///< all others, by when they are due
+    std::vector<Check> checks;           ///< worst first, without the blockers
+    std::vector<Section> background;     ///< shown on request
 };
 
 PlanOutline outlineOf(const Preparation &prepared, const PlanOutline::Options &options,

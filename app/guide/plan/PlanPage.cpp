@@ -3,6 +3,7 @@
 #include "guide/plan/PlanPage.h"
 
 #include "guide/plan/PlanWording.h"
+#include "guide/plan/TrialWording.h"
 #include "health/wording/Phrases.h"
 
 #include <QCoreApplication>
@@ -80,6 +81,30 @@ QString pathText(const Plan &plan, const Phrases &phrases)
     return phrases.say({QT_TRANSLATE_NOOP("Wording", "Path: {stages}")}, {{"stages", stages.join(u" \u2192 "_s)}});
 }
 
+std::vector<PlanOutline::Line> trialPart(const Preparation &prepared, const PlanOutline &outline, PlanForm form,
+                                         const Wording &wording)
+{
+    const Phrases phrases(wording.language(), nullptr);
+    std::vector<PlanOutline::Line> lines = outline.trial.lines;
+    const std::optional<TrialResult> &trial = prepared.plan.trial;
+    if (!trial) {
+        if (prepared.canBeTried && !lines.empty())
+            lines.back().details << phrases.say(
+                {QT_TRANSLATE_NOOP("Wording", "Run {command}, then plan with {option}.")},
+                {{"command", u"rollcall trial DUMP RELEASE -o trial.json"_s}, {"option", u"--trial trial.json"_s}});
+        return lines;
+    }
+    PlanOutline::Line run{
+        phrases.say({QT_TRANSLATE_NOOP("Wording", "It ran on {host} at {time}.")},
+                    {{"host", trial->host}, {"time", trial->at.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'")}})};
+    for (const TrialRow &row : trialRows(*trial, form == PlanForm::Brief ? 3 : trial->migrations.size() + 1, wording))
+        run.details << phrases.say({QT_TRANSLATE_NOOP("Wording", "{name}: {time}. Blocks: {what}")},
+                                   {{"name", row.name}, {"time", row.took}, {"what", row.blocks}});
+    lines.push_back(std::move(run));
+    lines.push_back({trialLimits(wording)});
+    return lines;
+}
+
 } // namespace
 
 QString planPage(const Preparation &prepared, const PlanOutline &outline, const QString &title, PlanForm form,
@@ -90,11 +115,12 @@ QString planPage(const Preparation &prepared, const PlanOutline &outline, const 
     const Phrases phrases(wording.language(), nullptr);
     Page page(form == PlanForm::Markdown);
     page.title(prepared.hasUpgradePlan ? words.title(plan) : title);
-    page.list({}, outline.answers);
-    const QString decision = words.decision(prepared.decision);
-    page.line(prepared.hasUpgradePlan ? phrases.say({QT_TRANSLATE_NOOP("Wording", "{decision}. {way}.")},
-                                                    {{"decision", decision}, {"way", words.way(plan)}})
-                                      : QString(decision + u'.'));
+    page.list({}, {outline.answers.begin(), outline.answers.end()});
+    page.line(prepared.hasUpgradePlan && !findReason(plan, PlanReason::Kind::NothingToDo)
+                  ? phrases.say({QT_TRANSLATE_NOOP("Wording", "{decision}. {way}.")},
+                                {{"decision", outline.verdict}, {"way", words.way(plan)}})
+                  : QString(outline.verdict + u'.'));
+    page.list({}, outline.circumstances);
     if (!plan.path.empty() && plan.path.front().version != plan.to)
         page.line(pathText(plan, phrases));
     std::vector<PlanOutline::Line> blockers;
@@ -102,9 +128,18 @@ QString planPage(const Preparation &prepared, const PlanOutline &outline, const 
     for (const Blocker &blocker : outline.blockers)
         blockers.push_back({blocker.text, blocker.remedy.isEmpty() ? QStringList() : QStringList{blocker.remedy}});
     page.list(phrases.text({QT_TRANSLATE_NOOP("Wording", "What blocks it")}), blockers);
+    page.list(outline.trial.heading, trialPart(prepared, outline, form, wording));
     page.list(phrases.text({QT_TRANSLATE_NOOP("Wording", "Good to know")}), outline.warnings);
-    for (const PlanOutline::Section &section : outline.tasks)
-        page.list(section.heading, section.lines);
+    std::vector<PlanOutline::Line> first = outline.first.lines;
+    if (form == PlanForm::Brief && !outline.openConditions.isEmpty())
+        first.push_back({phrases.say({QT_TRANSLATE_NOOP("Wording", "There is more to do for: {conditions}.")},
+                                     {{"conditions", phrases.joined(outline.openConditions)}})});
+    page.list(outline.first.heading, first);
+    for (const PlanOutline::Section &section : outline.tasks) {
+        // Steps bring each task up when it is due.
+        if (form != PlanForm::Brief || !prepared.steps->ok())
+            page.list(section.heading, section.lines);
+    }
     std::vector<PlanOutline::Line> versions;
     for (const VersionOffer &offer : prepared.versions) {
         if (form == PlanForm::Detailed || offer.isRecommended || offer.release.minor.isSameRelease(plan.to))

@@ -76,6 +76,22 @@ QString PlanReason::code() const
         return u"plan.stops_parts"_s;
     case Kind::PeersUnknown:
         return u"plan.peers_unknown"_s;
+    case Kind::BlocksWrites:
+        return u"plan.blocks_writes"_s;
+    case Kind::TrialFailed:
+        return u"plan.trial_failed"_s;
+    case Kind::TrialWarned:
+        return u"plan.trial_warned"_s;
+    case Kind::TrialOfOtherRelease:
+    case Kind::TrialOfOtherSchema:
+    case Kind::TrialUnmatched:
+        return u"plan.trial_unused"_s;
+    case Kind::NotNow:
+        return u"plan.not_now"_s;
+    case Kind::RolledBack:
+        return u"plan.rolled_back"_s;
+    case Kind::HalfDone:
+        return u"plan.half_done"_s;
     case Kind::Downtime:
         return u"plan.downtime"_s;
     case Kind::AppsReload:

@@ -50,6 +50,15 @@ struct PlanReason
         LocksUnknown,
         StopsParts,   ///< a node may hold the only database
         PeersUnknown, ///< whether the nodes can stand in for each other
+        BlocksWrites,
+        TrialFailed,
+        TrialWarned,
+        TrialOfOtherRelease,
+        TrialOfOtherSchema,
+        TrialUnmatched, ///< the cluster's schema cannot be read
+        NotNow,         ///< a critical problem that is not the upgrade's own
+        RolledBack,     ///< the last attempt at this version
+        HalfDone,
     };
     /// Ascending.
     enum class Weight {

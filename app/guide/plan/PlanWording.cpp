@@ -123,6 +123,31 @@ const char *sentenceOf(const PlanReason &reason)
     case Kind::BlocksReads:
         return QT_TRANSLATE_NOOP("Wording", "Users may be cut off while migrations block reads and writes of tables "
                                             "such as {tables}. An open transaction prolongs this.");
+    case Kind::BlocksWrites:
+        return QT_TRANSLATE_NOOP("Wording", "Migrations block writes to {tables}.");
+    case Kind::TrialFailed:
+        return QT_TRANSLATE_NOOP("Wording", "The trial on a copy failed. Fix the cause, then try it again.");
+    case Kind::TrialWarned:
+        return QT_TRANSLATE_NOOP("Wording", "The trial on a copy ended with warnings.");
+    case Kind::TrialOfOtherRelease:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "The trial is not used: it tried {tried}, but the next upgrade is to {to}.");
+    case Kind::TrialOfOtherSchema:
+        return QT_TRANSLATE_NOOP(
+            "Wording",
+            "The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.");
+    case Kind::TrialUnmatched:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "The trial is not used: no node lists its migrations, so the backup's schema cannot "
+                                 "be compared. That needs a token that may read the System Console.");
+    case Kind::NotNow:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "{problem} Fix this critical problem first, unless the upgrade is its cure.");
+    case Kind::RolledBack:
+        return QT_TRANSLATE_NOOP("Wording", "The last upgrade to {to} was rolled back on {date}. {cause}");
+    case Kind::HalfDone:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.");
     case Kind::LocksUnknown:
         return QT_TRANSLATE_NOOP(
             "Wording", "It is unknown whether users are cut off: a migration may lock tables that they need.");

@@ -5,17 +5,20 @@
 #include "audit/Audit.h"
 #include "base/ShellQuoting.h"
 #include "cluster/ProductProfile.h"
+#include "diagnosis/Diagnosis.h"
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/Disruption.h"
 #include "guide/plan/Failover.h"
+#include "guide/plan/PlanTrial.h"
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/FirstStart.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
 #include "health/state/RestartRisk.h"
 #include "health/state/Workload.h"
+#include "health/wording/Phrases.h"
 
 #include <algorithm>
 
@@ -129,7 +132,7 @@ bool isMendedByRepair(const Check &check)
 void announce(Plan &plan, const ProcedurePlan &steps, const ProcedureBook &book, const ClusterState &state)
 {
     const auto add = [&plan](PlanReason::Kind kind, QMap<QString, QString> values) {
-        plan.remarks.insert(plan.remarks.begin(), {kind, PlanReason::Weight::Remark, std::move(values)});
+        addReason(plan, {kind, PlanReason::Weight::Remark, std::move(values)});
     };
     const WorkloadFact *workload = state.file->kubernetes ? workloadOf(state) : nullptr;
     const bool isAllButOne = steps.strategy == "restart"_L1 || steps.strategy == "reload"_L1;
@@ -160,8 +163,7 @@ Result<void> refusePendingMigration(Plan &plan, const ClusterState &state)
             continue;
         const PlanReason reason{
             PlanReason::Kind::MigrationPending, PlanReason::Weight::Refusal, {{u"node"_s, target->settings.name}}};
-        plan.decision = Plan::Decision::Refuse;
-        plan.reasons.insert(plan.reasons.begin(), reason);
+        addReason(plan, reason);
         return Error{reason.code(), u"a migration is pending"_s};
     }
     return {};
@@ -181,13 +183,64 @@ void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const ClusterStat
         if (!isBroken ||
             std::ranges::none_of(steps.steps, [&node](const auto &step) { return step.worked.contains(node); }))
             continue;
-        plan.decision = Plan::Decision::Refuse;
-        plan.reasons.insert(
-            plan.reasons.begin(),
+        addReason(
+            plan,
             {PlanReason::Kind::CannotStart,
              PlanReason::Weight::Refusal,
              {{u"node"_s, node}, {u"state"_s, load}, {u"service"_s, shellWord(target->settings.install.service)}}});
     }
+}
+
+/// Only a warning, because the upgrade may be the cure.
+void warnOfCriticalProblem(Plan &plan, const ClusterState &state, const Wording &wording)
+{
+    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    for (const Problem &problem : diagnosis->problems) {
+        const Code cause = problem.cause().code;
+        if (problem.severity == Severity::Critical && cause != Code::VersionMismatch && cause != Code::SchemaMismatch)
+            return addReason(plan, {PlanReason::Kind::NotNow,
+                                    PlanReason::Weight::Warning,
+                                    {{u"problem"_s, wording.message(*state.file, problem.cause())}}});
+    }
+}
+
+void remarkOnHalfDone(Preparation &made, const PlanInput &input, const Wording &wording)
+{
+    const std::optional<Version> newest = halfDoneVersion(input);
+    if (!newest)
+        return;
+    const bool skips = input.to == newest && input.way == PlanInput::Way::Rolling &&
+                       input.strategy == PlanInput::Strategy::OneAtATime && !made.file->kubernetes;
+    QStringList ahead;
+    QStringList behind;
+    for (const PlanInput::Node &node : input.nodes) {
+        (node.version == newest ? ahead : behind) << node.name;
+        if (skips && node.version == newest)
+            made.stage.values.insert(node.name + u".isUpgraded"_s, u"yes"_s);
+    }
+    const Phrases phrases(wording.language(), nullptr);
+    addReason(
+        made.plan,
+        {PlanReason::Kind::HalfDone,
+         PlanReason::Weight::Remark,
+         {{u"to"_s, newest->toString()}, {u"ahead"_s, phrases.list(ahead, 3)}, {u"nodes"_s, phrases.list(behind, 3)}}});
+}
+
+/// What the site's present and past say about this upgrade.
+void addCircumstances(Plan &plan, const ClusterState &state, const GuideRequest &request, const Wording &wording)
+{
+    if (findReason(plan, PlanReason::Kind::NothingToDo))
+        return;
+    if (request.trial)
+        weighTrial(plan, *request.trial, state);
+    warnOfCriticalProblem(plan, state, wording);
+    const auto last = std::ranges::find(request.rollbacks, plan.to.toString(), &PastRollback::version);
+    if (last != request.rollbacks.end())
+        addReason(plan, {PlanReason::Kind::RolledBack,
+                         PlanReason::Weight::Remark,
+                         {{u"to"_s, last->version},
+                          {u"date"_s, last->at.toLocalTime().date().toString(Qt::ISODate)},
+                          {u"cause"_s, last->cause.in(wording.language())}}});
 }
 
 } // namespace
@@ -210,6 +263,14 @@ std::optional<Version> runningVersion(const PlanInput &input)
             lowest = node.version;
     }
     return lowest;
+}
+
+std::optional<Version> halfDoneVersion(const PlanInput &input)
+{
+    std::optional<Version> highest;
+    for (const PlanInput::Node &node : input.nodes)
+        highest = std::max(highest, node.version);
+    return highest == runningVersion(input) ? std::nullopt : highest;
 }
 
 Preparation prepare(const ClusterState &state, const GuideRequest &request, const GuideRules &rules,
@@ -239,13 +300,24 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.hasUpgradePlan = true;
         made.questions = questionsOf(made.plan, data, input.facts, wording);
         dropDenied(made.plan, request.denied);
-        remarkOnLocks(made.plan, data);
+        addCircumstances(made.plan, state, request, wording);
+        remarkOnHalfDone(made, input, wording);
+        if (const TrialResult *measured = measurementOf(made.plan))
+            remarkOnMeasuredLocks(made.plan, *measured);
+        else
+            remarkOnLocks(made.plan, data);
         // A long path has several stages, and each is a procedure of its own.
         const PlanStage first = made.plan.path.empty() ? PlanStage{*wanted} : made.plan.path.front();
         made.stage.to = first.toString();
         made.stage.values.insert(data.downloadValues(first.version, input.facts.value(QStringLiteral("edition"))));
         addDatabaseVersion(made, state, data.describesLine(first.version));
-        made.versions = versionOffers(data, made.plan.from.value_or(Version()), input.today, wording);
+        made.versions =
+            versionOffers(data, made.plan.from.value_or(Version()), input.today, wording, request.rollbacks);
+        if (!data.releases.empty()) {
+            made.canBeTried = made.stage.values.value(u"driver"_s) != u"mysql" && halfDoneVersion(input) != wanted;
+            made.isUpToDate = findReason(made.plan, PlanReason::Kind::NothingToDo) &&
+                              std::ranges::none_of(made.versions, &VersionOffer::isRecommended);
+        }
         made.tasks = tasksOf(made.plan, data);
         if (made.stage.values.value(u"driver"_s) == u"mysql")
             std::erase_if(made.tasks, [](const PlanTask &task) { return task.sql.contains("pg_stat_"_L1); });

@@ -36,6 +36,8 @@ struct GuideRequest
     /// The file that the steps are for, if it has a node that is not watched yet. Null: the watched file.
     std::shared_ptr<const ClusterFile> file = {};
     bool allowsUnknownMajor = false;
+    std::optional<TrialResult> trial = {};
+    std::vector<PastRollback> rollbacks = {}; ///< of this cluster, latest first
 };
 
 /// Everything that is known before a procedure starts.
@@ -43,6 +45,8 @@ struct Preparation
 {
     Plan plan; ///< without `hasUpgradePlan`, it only names the cluster and the running version
     bool hasUpgradePlan = false;
+    bool canBeTried = false;             ///< on a copy of its database
+    bool isUpToDate = false;             ///< the wanted version runs, and no other is recommended
     std::vector<PlanQuestion> questions; ///< including the denied ones
     std::vector<PlanTask> tasks;
     std::vector<VersionOffer> versions;
@@ -58,6 +62,9 @@ bool isUpgradeProcedure(const QString &procedure);
 
 /// The lowest version that any node runs. Absent if no node reports one.
 std::optional<Version> runningVersion(const PlanInput &input);
+
+/// The highest version, if the nodes run several.
+std::optional<Version> halfDoneVersion(const PlanInput &input);
 
 /// Plans a procedure, runs its pre-flight checks and fills in its steps. Pure, so it can run on any thread. A name that
 /// is not a procedure gets the full audit and no steps.

@@ -4,10 +4,12 @@
 
 #include "health/wording/Phrases.h"
 
+#include <algorithm>
+
 namespace rollcall {
 
 std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &running, const QDate &today,
-                                        const Wording &wording)
+                                        const Wording &wording, const std::vector<PastRollback> &rollbacks)
 {
     const auto hasEnded = [&today](const Release &each) {
         return each.supportEnds.isValid() && each.supportEnds < today;
@@ -28,9 +30,13 @@ std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &
                                               : QT_TRANSLATE_NOOP("Wording", "{version}, supported until {date}");
         QString text = phrases.say(
             {form}, {{"version", each->latest.toString()}, {"date", each->supportEnds.toString(Qt::ISODate)}});
-        if (&*each == best)
+        const auto rollback = std::ranges::find(rollbacks, each->latest.toString(), &PastRollback::version);
+        const QDateTime rolledBackAt = rollback == rollbacks.end() ? QDateTime() : rollback->at;
+        if (rolledBackAt.isValid())
+            text = phrases.say({QT_TRANSLATE_NOOP("Wording", "{version} (rolled back)")}, {{"version", text}});
+        else if (&*each == best)
             text = phrases.say({QT_TRANSLATE_NOOP("Wording", "{version} (recommended)")}, {{"version", text}});
-        offers.push_back({*each, &*each == best, text});
+        offers.push_back({*each, &*each == best, text, rolledBackAt});
     }
     return offers;
 }

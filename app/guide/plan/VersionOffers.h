@@ -3,20 +3,34 @@
 #pragma once
 
 #include "guide/plan/UpgradeData.h"
+#include "guide/procedure/GuideText.h"
 #include "health/wording/Wording.h"
 
 namespace rollcall {
+
+/// An upgrade that was given up.
+struct PastRollback
+{
+    QString cluster; ///< its name
+    QString version; ///< that it was to reach
+    QDateTime at;
+    GuideText cause = {}; ///< may be empty
+    bool operator==(const PastRollback &) const = default;
+};
 
 struct VersionOffer
 {
     Release release;
     bool isRecommended = false;
     QString text; ///< `11.7.13, extended support until 2027-05-15 (recommended)`
+    QDateTime rolledBackAt = {};
 };
 
 /// The releases with a patch above `running`, newest first. Of those still supported, it recommends the newest extended
 /// one, or else the newest; none if a supported extended release runs and is up to date.
+/// `rollbacks` are the cluster's own, latest first.
 std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &running, const QDate &today,
-                                        const Wording &wording = Wording());
+                                        const Wording &wording = Wording(),
+                                        const std::vector<PastRollback> &rollbacks = {});
 
 } // namespace rollcall

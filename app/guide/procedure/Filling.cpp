@@ -133,8 +133,7 @@ private:
 
     bool hasPart(Part::For who) const
     {
-        return std::any_of(m_procedure.parts.begin(), m_procedure.parts.end(),
-                           [who](const Part &part) { return part.who == who; });
+        return std::ranges::count(m_procedure.parts, who, &Part::who) > 0;
     }
 
     QStringList groupOf(const Part &part) const
@@ -147,6 +146,12 @@ private:
         return nodes;
     }
 
+    QStringList withoutUpgraded(QStringList nodes) const
+    {
+        nodes.removeIf([this](const QString &name) { return m_request.values.contains(name + u".isUpgraded"_s); });
+        return nodes;
+    }
+
     /// The nodes for each time that the part is done.
     QList<QStringList> groupsOf(const Part &part) const
     {
@@ -156,7 +161,7 @@ private:
         case Part::For::Cluster:
             return {QStringList()};
         case Part::For::Each:
-            for (const QString &name : std::as_const(nodes))
+            for (const QString &name : withoutUpgraded(nodes))
                 groups.append(QStringList{name});
             return groups;
         case Part::For::All:
@@ -265,7 +270,7 @@ private:
         // A second attempt finds the schema migrated already, but still changes passwords.
         if ((asks || m_request.values.contains(u"hasLosses"_s)) && m_book.steps.contains(u"passwords"_s))
             addSteps({.role = {}, .steps = {u"passwords"_s}}, {});
-        QStringList present = m_order; // a node that was being added is gone again
+        QStringList present = withoutUpgraded(m_order); // a node that was being added is gone again
         if (hasPart(Part::For::Present))
             present.removeAll(m_request.node);
         if (m_book.steps.contains(u"verify-back"_s))

@@ -39,6 +39,13 @@ TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
     EXPECT_EQ(program.json().value(u"path"_s), QJsonArray());
 }
 
+TEST(GuideCommand, SaysNotNowDuringACriticalProblemButDoesNotRefuse)
+{
+    Program program(u"guide --demo --fault ldap-down upgrade --to 11.7.13"_s.split(u' '));
+    EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
+    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*LDAP"));
+}
+
 TEST(GuideCommand, AsksForTheDatabasesVersionOnlyIfItIsNotKnown)
 {
     const PingCluster cluster("10.11.15", 2);

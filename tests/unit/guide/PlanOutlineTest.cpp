@@ -4,6 +4,7 @@
 #include "RolloutBench.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
+#include "guide/rollout/Rollback.h"
 
 namespace rollcall::test {
 namespace {
@@ -35,10 +36,11 @@ protected:
 
 TEST_F(PlanOutlines, OpenWithThreeAnswers)
 {
-    EXPECT_THAT(page(prepared()),
-                testing::ContainsRegex(
-                    "^Upgrade[^\n]*\nUsers may be cut off while[^\n]*Some requests can fail[^\n]*\nIt takes about 30 "
-                    "min.\n[^\n]*\nIt can be rolled back, but a"));
+    EXPECT_THAT(
+        page(prepared()),
+        testing::ContainsRegex(
+            "^Upgrade[^\n]*\nUsers may be cut off while[^\n]*\n *Some requests can fail[^\n]*\nIt takes about 30 "
+            "min.\n[^\n]*\nIt can be rolled back, but a"));
     EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s)), HasSubstr("11.7.13\nThere will be downtime"));
     EXPECT_THAT(page(prepared(u"restart"_s)), HasSubstr("nothing to undo"));
     EXPECT_THAT(page(prepared(u"remove-node"_s)), HasSubstr("rolled back step by step"));
@@ -72,8 +74,8 @@ TEST_F(PlanOutlines, KeepSourcesForTheDetails)
 
 TEST_F(PlanOutlines, HaveOnlyTheTasksOfThisWay)
 {
-    EXPECT_THAT(page(prepared()), Not(HasSubstr("FROM translations")));
-    EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s)), Not(HasSubstr("only to new nodes")));
+    EXPECT_THAT(page(prepared(), PlanForm::Detailed), Not(HasSubstr("FROM translations")));
+    EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s), PlanForm::Detailed), Not(HasSubstr("only to new nodes")));
     EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s, u"11.4.5"_s)), HasSubstr("FROM translations"));
 }
 
@@ -103,6 +105,21 @@ TEST_F(PlanOutlines, ListADifferingConfigurationOnce)
     const auto saysIt = [](const Check &check) { return check.message.contains(u"different configuration"); };
     EXPECT_EQ(std::ranges::count_if(made.checks, saysIt), 2);
     EXPECT_EQ(std::ranges::count_if(outlineOf(made, {}).checks, saysIt), 1);
+}
+
+TEST_F(PlanOutlines, FinishAHalfDoneUpgradeWithoutTouchingTheNewNode)
+{
+    const QString to = bench.plan(u"upgrade"_s).to;
+    bench.cluster.node(u"app2"_s).version = to;
+    for (int i = 0; i < 10; ++i)
+        bench.cluster.sweep();
+    const Preparation made = prepare(*bench.cluster.sweep(), {.choices = {.procedure = u"upgrade"_s, .to = to}}, rules);
+    EXPECT_THAT(page(made), testing::ContainsRegex("Go, with warnings.*bring app1 and app3 to"));
+    EXPECT_FALSE(made.steps->value().step(u"app2.stop"_s));
+    bench.start(made.steps->value());
+    ASSERT_TRUE(bench.reach(u"tidy"_s));
+    const ProcedurePlan back = planRollback(bench.rollout->state(), *bench.cluster.last).value();
+    EXPECT_EQ(back.steps.back().exit.front().nodes, (QStringList{u"app1"_s, u"app3"_s}));
 }
 
 TEST(VersionOffers, RecommendASupportedRelease)

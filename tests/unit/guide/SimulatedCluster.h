@@ -141,7 +141,7 @@ private:
         if (!tokenless.contains(number))
             bench.list(number, listOf(number));
         bench.answer(number, u"schema.version"_s,
-                     {SchemaFact{QString::number(node.migrations.back()), node.migrations}});
+                     {SchemaFact{QString::number(node.migrations.back()), node.migrations, u"newest"_s}});
         MetricsFact metrics;
         metrics.goroutines = node.goroutines;
         node.userRequests += node.isInProxy ? users : 0;

@@ -126,9 +126,9 @@ TEST(SchemaVersion, IsTheNewestMigration)
         const Observation observation = readBodyAs(u"schema.version"_s, body);
         EXPECT_EQ(observation.outcome.kind, Kind::Answered);
         const SchemaFact *fact = factOf<SchemaFact>(observation);
-        return fact == nullptr ? QString() : fact->version;
+        return fact == nullptr ? QString() : QString(fact->version + fact->name);
     };
-    EXPECT_EQ(version(R"([{"version":2,"name":"b"},{"version":153,"name":"z"},{"version":1,"name":"a"}])"), u"153"_s);
+    EXPECT_EQ(version(R"([{"version":2,"name":"b"},{"version":153,"name":"z"},{"version":1,"name":"a"}])"), u"153z"_s);
     EXPECT_EQ(version(R"([{"version":"9"},7,{"version":3.5},{"version":-1},{"version":4}])"), u"4"_s);
     EXPECT_EQ(version("[]"), QString());
     EXPECT_EQ(readBodyAs(u"schema.version"_s, R"([{"name":"a"}])").outcome.kind, Kind::Malformed);

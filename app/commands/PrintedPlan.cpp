@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "commands/PrintedPlan.h"
+
+#include "audit/Audit.h"
+#include "guide/plan/PlanJson.h"
+#include "guide/plan/PlanPage.h"
+#include "guide/procedure/Script.h"
+#include "platform/Streams.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QJsonArray toJson(const std::vector<Check> &preflight)
+{
+    QJsonArray rows;
+    for (const Check &check : preflight)
+        rows.append(QJsonObject{
+            {u"id"_s, check.id}, {u"result"_s, checkResultName(check.result)}, {u"message"_s, check.message}});
+    return rows;
+}
+
+QJsonArray idsOf(const std::vector<Gate> &gates)
+{
+    QJsonArray ids;
+    for (const Gate &gate : gates)
+        ids.append(gate.id);
+    return ids;
+}
+
+QJsonArray stepsToJson(const ProcedurePlan &plan)
+{
+    QJsonArray rows;
+    for (const ProcedureStep &step : plan.steps) {
+        QJsonArray commands;
+        for (const ProcedureCommand &command : step.commands)
+            commands.append(command.run);
+        rows.append(QJsonObject{{u"id"_s, step.id},
+                                {u"title"_s, step.title.english()},
+                                {u"node"_s, step.nodes.isEmpty() ? QJsonValue() : step.nodes.join(u',')},
+                                {u"by"_s, performerName(step.by)},
+                                {u"commands"_s, commands},
+                                {u"expected"_s, step.expected.english()},
+                                {u"request"_s, step.request.english()},
+                                {u"entry"_s, idsOf(step.entry)},
+                                {u"exit"_s, idsOf(step.exit)}});
+    }
+    return rows;
+}
+
+/// Only what did not pass; the rest is a number.
+QString preflightText(const std::vector<Check> &preflight, const std::vector<Check> &listed, bool isFolded)
+{
+    QString text;
+    const auto passed = std::ranges::count(preflight, Check::Result::Pass, &Check::result);
+    for (const Check &check : listed) {
+        if (check.result > (isFolded ? Check::Result::Unknown : Check::Result::Pass))
+            text +=
+                u"  "_s + checkResultName(check.result).leftJustified(9) + Wording::plain(check.message, 400) + u'\n';
+    }
+    if (std::ranges::count(listed, Check::Result::Unknown, &Check::result) > 0)
+        text += u"  rollcall audit shows how to find out what is unknown.\n"_s;
+    return preflight.empty() ? text
+                             : u"\nPre-flight: %1 of %2 checks passed\n"_s.arg(passed).arg(preflight.size()) + text;
+}
+
+QString stepsText(const ProcedurePlan &plan, bool isDetailed, bool isOnScreen)
+{
+    // On a screen, the commands would push the plan out of sight. Scripts read them, one to a line.
+    const bool showsCommands = isDetailed || !isOnScreen;
+    QString text = u"\nSteps\n"_s;
+    int number = 0;
+    bool usesAws = false;
+    for (const ProcedureStep &step : plan.steps) {
+        text += u"%1. %2\n"_s.arg(++number, 3).arg(step.title.english());
+        for (const ProcedureCommand &command : step.commands) {
+            usesAws = usesAws || command.run.startsWith("aws "_L1);
+            if (showsCommands && !isDetailed)
+                text += u"       %1$ %2\n"_s.arg(command.host, command.run);
+        }
+        for (const QString &line : isDetailed ? commandLines(step.commands) : QStringList())
+            text += u"       %1\n"_s.arg(line);
+        if (showsCommands && !step.request.isEmpty())
+            text += u"     to send: %1\n"_s.arg(step.request.english());
+    }
+    if (usesAws)
+        text += u"The aws commands are untried: they follow AWS's reference.\n"_s;
+    return text;
+}
+
+} // namespace
+
+QByteArray printedPlanJson(const Preparation &prepared, const PlanOutline &outline, const ProcedurePlan *steps)
+{
+    QJsonObject answer = toJson(prepared, outline);
+    answer.insert(u"procedure"_s, prepared.stage.procedure);
+    answer.insert(u"preflight"_s, toJson(prepared.checks));
+    answer.insert(u"steps"_s, steps ? stepsToJson(*steps) : QJsonArray());
+    return QJsonDocument(answer).toJson(QJsonDocument::Indented);
+}
+
+QString printedPlanText(const Preparation &prepared, const PlanOutline &outline, const ProcedurePlan *steps,
+                        bool isDetailed)
+{
+    const bool isOnScreen = streams::isTerminal(streams::Out);
+    const bool isFolded = isOnScreen && !isDetailed && prepared.hasUpgradePlan;
+    QString text = planPage(prepared, outline, steps ? steps->title.english() : prepared.stage.procedure,
+                            isDetailed ? PlanForm::Detailed : PlanForm::Brief);
+    if (!findReason(prepared.plan, PlanReason::Kind::NothingToDo))
+        text += preflightText(prepared.checks, outline.checks, isFolded);
+    if (steps && !isFolded)
+        text += stepsText(*steps, isDetailed, isOnScreen);
+    return text;
+}
+
+} // namespace rollcall

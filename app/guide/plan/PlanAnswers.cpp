@@ -1,0 +1,236 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanAnswers.h"
+
+#include "guide/plan/Disruption.h"
+#include "guide/plan/PlanTrial.h"
+#include "guide/plan/PlanWording.h"
+#include "health/wording/Phrases.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class Answerer
+{
+public:
+    using Answer = PlanOutline::Answer;
+    using Tone = PlanOutline::Tone;
+    using Kind = PlanReason::Kind;
+
+    Answerer(const Preparation &prepared, const Wording &wording)
+        : m_plan(prepared.plan),
+          m_steps(prepared.steps->ok() ? &prepared.steps->value() : nullptr),
+          m_trial(measurementOf(m_plan)),
+          m_words(wording),
+          m_phrases(wording.language(), nullptr)
+    {}
+
+    Answer cutOff() const
+    {
+        if (hasDowntime(m_plan))
+            return downtime();
+        if (!m_steps)
+            return unknown(
+                say(QT_TRANSLATE_NOOP("Wording", "Without steps, it is unknown whether users are cut off.")));
+        Answer answer = m_trial ? measuredLocks() : guessedLocks();
+        if (findReason(m_plan, Kind::RollingFault)) {
+            answer.details << say(QT_TRANSLATE_NOOP("Wording", "Some requests can fail while two versions run."));
+            answer.tone = answer.tone == Tone::Good ? Tone::Warning : answer.tone;
+        }
+        return answer;
+    }
+
+    std::optional<int> minutes(Milliseconds soak) const
+    {
+        if (!canEstimate())
+            return std::nullopt;
+        return minutesOf(std::ssize(m_steps->steps) + m_steps->request.values.value(u"replicas"_s).toInt(),
+                         std::ranges::count_if(m_steps->steps, &ProcedureStep::isSoak) * soak);
+    }
+
+    Answer duration(std::optional<int> minutes) const
+    {
+        if (!minutes)
+            return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")));
+        const bool isStaged = m_plan.path.size() > 1;
+        const double seconds = 60.0 * *minutes;
+        QString basis =
+            m_trial
+                ? say(QT_TRANSLATE_NOOP(
+                          "Wording",
+                          "Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time."),
+                      m_trial->migrationSeconds())
+                : say(QT_TRANSLATE_NOOP("Wording", "That is a guess: a minute a step, plus soak time."));
+        if (!m_trial && (m_steps->step(u"rebuild-replica"_s) ||
+                         std::ranges::count(m_steps->steps, u"backup"_s, &ProcedureStep::name) > 0))
+            basis += u' ' + say(QT_TRANSLATE_NOOP("Wording", "A large database takes longer."));
+        const QString text = say(isStaged ? QT_TRANSLATE_NOOP("Wording", "The first stage takes about {value}.")
+                                          : QT_TRANSLATE_NOOP("Wording", "It takes about {value}."),
+                                 seconds);
+        return {{text, {basis}, Tone::Good},
+                about(seconds),
+                isStaged ? text : say(QT_TRANSLATE_NOOP("Wording", "in all."))};
+    }
+
+    Answer wayBack() const
+    {
+        if (!m_steps)
+            return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")));
+        if (m_steps->procedure == "database-failover"_L1)
+            return {{say(QT_TRANSLATE_NOOP("Wording", "It cannot be undone once the replica is promoted.")),
+                     {},
+                     Tone::Warning},
+                    say(QT_TRANSLATE_NOOP("Wording", "Cannot be undone"))};
+        if (m_steps->procedure == "restart"_L1)
+            return {{say(QT_TRANSLATE_NOOP("Wording", "A restart leaves nothing to undo.")), {}, Tone::Good},
+                    say(QT_TRANSLATE_NOOP("Wording", "Nothing to undo"))};
+        if (!isUpgradeProcedure(m_steps->procedure))
+            return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")), {}, Tone::Good},
+                    say(QT_TRANSLATE_NOOP("Wording", "Can be undone"))};
+        QStringList lasting;
+        for (const PlanNote &row : allNotes(m_plan)) {
+            if (row.note.isIrreversible && row.part != PlanNote::Part::NotConcerned)
+                lasting << row.note.title;
+        }
+        lasting.removeDuplicates();
+        return wayBackOfUpgrade(lasting);
+    }
+
+private:
+    QString say(const char *text, double seconds = 0, const QStringList &tables = {}) const
+    {
+        return m_phrases.say({text}, {{"value", m_phrases.duration(Milliseconds(qRound64(seconds * 1000)))},
+                                      {"tables", m_phrases.list(tables, 3)}});
+    }
+    QString about(double seconds) const { return say(QT_TRANSLATE_NOOP("Wording", "About {value}"), seconds); }
+    Answer unknown(const QString &text, const QStringList &details = {}) const
+    {
+        return {{text, details, Tone::Unknown}, say(QT_TRANSLATE_NOOP("Wording", "Not known"))};
+    }
+    bool canEstimate() const { return m_steps && (m_trial || !isBeyondData(m_plan)); }
+
+    int minutesOf(qint64 steps, Milliseconds soaks = {}) const
+    {
+        const std::chrono::duration<double> migrations(m_trial ? m_trial->migrationSeconds() : 0);
+        const auto all = static_cast<int>(steps + std::chrono::ceil<std::chrono::minutes>(soaks + migrations).count());
+        return all <= 10 ? all : (all + 4) / 5 * 5;
+    }
+
+    Answer downtime() const
+    {
+        const PlanReason *remark = findReason(m_plan, Kind::Downtime);
+        const QString text = m_words.reason(remark ? *remark : PlanReason{Kind::Downtime});
+        if (!canEstimate() || !isUpgradeProcedure(m_steps->procedure) || !m_steps->hasDowntime())
+            return {{text, {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "Downtime"))};
+        const double seconds =
+            60.0 * minutesOf(std::ranges::count_if(
+                       m_steps->steps, [this](const ProcedureStep &step) { return m_steps->isDowntime(step); }));
+        return {{say(QT_TRANSLATE_NOOP("Wording", "There will be downtime: all users are cut off for about {value}."),
+                     seconds),
+                 {m_trial ? say(QT_TRANSLATE_NOOP("Wording",
+                                                  "That is {value} of measured migrations, plus a minute a step."),
+                                m_trial->migrationSeconds())
+                          : say(QT_TRANSLATE_NOOP("Wording", "That is a guess, and migrations come on top."))},
+                 Tone::Warning},
+                about(seconds),
+                say(QT_TRANSLATE_NOOP("Wording", "of downtime for all users."))};
+    }
+
+    Answer measuredLocks() const
+    {
+        const std::vector<BlockedTime> times = blockedTimesOf(*m_trial);
+        if (times.empty())
+            return {{say(QT_TRANSLATE_NOOP("Wording", "On the copy, no migration was seen to block reads or writes.")),
+                     {},
+                     Tone::Good},
+                    say(QT_TRANSLATE_NOOP("Wording", "Nothing blocked"))};
+        QStringList sentences;
+        for (const BlockedTime &time : times)
+            sentences << say(
+                time.blocksReads
+                    ? QT_TRANSLATE_NOOP("Wording", "For about {value}, users cannot read or write {tables}.")
+                    : QT_TRANSLATE_NOOP("Wording", "For about {value}, users cannot write to {tables}."),
+                time.seconds, time.tables);
+        const BlockedTime &longest = times.front();
+        return {{sentences.front(), sentences.mid(1), Tone::Warning},
+                about(longest.seconds),
+                say(longest.blocksReads ? QT_TRANSLATE_NOOP("Wording", "in which users cannot read or write {tables}.")
+                                        : QT_TRANSLATE_NOOP("Wording", "in which users cannot write to {tables}."),
+                    0, longest.tables)};
+    }
+
+    Answer guessedLocks() const
+    {
+        const PlanReason *risk = disruptionOf(m_plan);
+        const bool isRiskKnown = risk && (risk->kind == Kind::BlocksReads || risk->kind == Kind::StopsParts);
+        if (isBeyondData(m_plan))
+            return unknown(
+                say(QT_TRANSLATE_NOOP(
+                    "Wording",
+                    "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
+                isRiskKnown ? QStringList{m_words.reason(*risk)} : QStringList());
+        if (isRiskKnown)
+            return {{m_words.reason(*risk), {}, Tone::Warning},
+                    say(QT_TRANSLATE_NOOP("Wording", "May interrupt users"))};
+        if (risk)
+            return unknown(m_words.reason(*risk));
+        return {{say(QT_TRANSLATE_NOOP("Wording", "No step cuts users off.")), {}, Tone::Good},
+                say(QT_TRANSLATE_NOOP("Wording", "No downtime"))};
+    }
+
+    Answer wayBackOfUpgrade(const QStringList &lasting) const
+    {
+        const bool isProven = m_trial && (m_trial->migrations.empty() || m_trial->reversible == true);
+        if (m_trial && !isProven && m_trial->reversible.has_value())
+            return {{say(QT_TRANSLATE_NOOP(
+                             "Wording",
+                             "Only the backup brings the old schema back. Restoring it took {value} on the copy."),
+                         m_trial->restoreSeconds),
+                     lasting, Tone::Warning},
+                    say(QT_TRANSLATE_NOOP("Wording", "Undoing needs the backup"))};
+        if (isBeyondData(m_plan) && !isProven)
+            return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), lasting);
+        if (isBeyondData(m_plan))
+            return {{say(QT_TRANSLATE_NOOP(
+                         "Wording",
+                         "The schema can be rolled back. Read the upgrade notes for changes to data that cannot.")),
+                     lasting, Tone::Unknown},
+                    say(QT_TRANSLATE_NOOP("Wording", "Can probably be undone"))};
+        const QString headline = say(isProven ? QT_TRANSLATE_NOOP("Wording", "Can be undone")
+                                              : QT_TRANSLATE_NOOP("Wording", "Can probably be undone"));
+        if (!lasting.isEmpty())
+            return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back, but a rollback does not undo this:")),
+                     lasting, Tone::Warning},
+                    headline,
+                    say(QT_TRANSLATE_NOOP("Wording", "except for this:"))};
+        return {{say(isProven ? QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")
+                              : QT_TRANSLATE_NOOP(
+                                    "Wording",
+                                    "It can be rolled back, but undoing migrations may need the database backup.")),
+                 {},
+                 Tone::Good},
+                headline};
+    }
+
+    const Plan &m_plan;
+    const ProcedurePlan *m_steps;
+    const TrialResult *m_trial;
+    PlanWording m_words;
+    Phrases m_phrases;
+};
+
+} // namespace
+
+void addAnswers(PlanOutline &outline, const Preparation &prepared, Milliseconds soak, const Wording &wording)
+{
+    const Answerer answerer(prepared, wording);
+    outline.minutes = answerer.minutes(soak);
+    outline.answers = {answerer.cutOff(), answerer.duration(outline.minutes), answerer.wayBack()};
+}
+
+} // namespace rollcall

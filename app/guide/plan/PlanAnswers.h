@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/plan/PlanOutline.h"
+
+namespace rollcall {
+
+/// Sets the outline's three answers and its minutes: measured if the plan has a trial, otherwise guessed.
+void addAnswers(PlanOutline &outline, const Preparation &prepared, Milliseconds soak, const Wording &wording);
+
+} // namespace rollcall

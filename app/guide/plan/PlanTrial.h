@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/plan/Plan.h"
+
+namespace rollcall {
+
+/// Makes it the plan's trial if it tried the first stage on this cluster's schema, or adds the reason why not. A
+/// failure also counts if either schema is unknown.
+void weighTrial(Plan &plan, const TrialResult &trial, const ClusterState &state);
+
+/// The plan's trial if it went through and covers the whole path; otherwise null.
+const TrialResult *measurementOf(const Plan &plan);
+
+/// The migrations of a trial that block reads, or those that block only writes.
+struct BlockedTime
+{
+    bool blocksReads = false;
+    double seconds = 0;
+    QStringList tables = {}; ///< those that account for most of the time, longest first
+};
+/// At most one of each kind, the longer first.
+std::vector<BlockedTime> blockedTimesOf(const TrialResult &trial);
+
+/// Like remarkOnLocks(), but from what was measured.
+void remarkOnMeasuredLocks(Plan &plan, const TrialResult &trial);
+
+} // namespace rollcall

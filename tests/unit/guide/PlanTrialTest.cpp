@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "RolloutBench.h"
+#include "guide/plan/PlanJson.h"
+#include "guide/plan/PlanPage.h"
+#include "support/SampleTrial.h"
+
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using namespace Qt::StringLiterals;
+using testing::HasSubstr;
+using testing::Not;
+
+class TriedPlans : public testing::Test
+{
+protected:
+    std::string page(const QString &from = u"10.11.15"_s, const QString &to = u"11.7.13"_s)
+    {
+        for (auto &node : bench.cluster.nodes)
+            node.version = from;
+        ClusterState state = *bench.cluster.sweep();
+        for (TargetStatePtr &target : state.targets) {
+            auto copy = std::make_shared<TargetState>(*target);
+            copy->facts.schema = Known<SchemaFact>{schema, {}, {}, true};
+            target = copy;
+        }
+        made = prepare(state, {.choices = {.procedure = procedure, .to = to}, .trial = trial}, rules);
+        return planPage(made, outlineOf(made, {}), {}, PlanForm::Brief).toStdString();
+    }
+
+    RolloutBench bench{3};
+    const GuideRules rules = GuideRules::load(u"mattermost"_s);
+    QString procedure = u"upgrade"_s;
+    SchemaFact schema{u"3"_s, {1, 2, 3}, u"newest"_s};
+    TrialResult trial = sampleTrial();
+    Preparation made;
+};
+
+TEST_F(TriedPlans, MeasurementsReplaceTheGuesses)
+{
+    const std::string text = page();
+    for (const char *part : {"For about 40 s, users cannot read or write channels.", "about 1 s, users cannot write to",
+                             "It takes about 35 min", "deletes the thread memberships", "were not tried"})
+        EXPECT_THAT(text, HasSubstr(part));
+    EXPECT_THAT(text, Not(HasSubstr("are guesses")));
+    EXPECT_EQ(toJson(made.plan).value(u"blocked")[0][u"seconds"], 40);
+    procedure = u"upgrade-with-downtime"_s;
+    trial.reversible = false;
+    EXPECT_THAT(page(),
+                testing::ContainsRegex("cut off for about 15 min.*Restoring it took 21 min.*thread memberships"));
+}
+
+TEST_F(TriedPlans, AnswerForAReleaseBeyondTheData)
+{
+    trial.release = u"12.2.0"_s;
+    EXPECT_THAT(page(u"12.1.0"_s, trial.release), testing::ContainsRegex("about 40 s.*about 35 min.*changes to data"));
+}
+
+TEST_F(TriedPlans, NeedTheSameReleaseAndSchema)
+{
+    EXPECT_THAT(page(u"10.11.15"_s, u"11.7.12"_s), HasSubstr("not used: it tried 11.7.13"));
+    EXPECT_THAT(page(u"10.5.0"_s), HasSubstr("but the next upgrade is to 10.11."));
+    for (const SchemaFact &other : {SchemaFact{u"3"_s, {1, 2, 3}, u"other"_s},
+                                    {u"4"_s, {1, 2, 4}, u"newest"_s},
+                                    {u"3"_s, {1, 3}, u"newest"_s},
+                                    {u"3"_s}}) {
+        schema = other;
+        EXPECT_THAT(page(), testing::ContainsRegex("not used.*schema.*are guesses"));
+        EXPECT_FALSE(made.plan.trial);
+    }
+}
+
+TEST_F(TriedPlans, AFailureBlocksUnlessItIsOfAnotherSchema)
+{
+    trial = sampleTrial(true);
+    EXPECT_THAT(page(), testing::ContainsRegex("Refused.*195.*does not exist"));
+    schema = {};
+    EXPECT_THAT(page(), HasSubstr("Refused"));
+    schema = {u"4"_s, {4}, u"other"_s};
+    EXPECT_THAT(page(), Not(HasSubstr("Refused")));
+    trial.restored = false;
+    trial.schemaName.clear();
+    EXPECT_THAT(page(), testing::ContainsRegex("Refused.*cannot be restored"));
+}
+
+} // namespace
+} // namespace rollcall::test
