@@ -94,7 +94,7 @@ const char *sentenceOf(const PlanReason &reason)
                 "Wording", "The upgrade notes are {days} days old. Look for newer ones on the vendor's pages.");
         if (reason.values.contains(u"command"_s))
             return QT_TRANSLATE_NOOP("Wording",
-                                     "The release data is {days} days old. To look for newer versions, run: {command}");
+                                     "The release data is {days} days old. Run {command} to look for newer versions.");
         return QT_TRANSLATE_NOOP(
             "Wording",
             "The release data is {days} days old. Look for newer patches and upgrade notes on the vendor's pages.");
