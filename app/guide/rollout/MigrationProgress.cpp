@@ -45,12 +45,13 @@ std::optional<GuideText> trialLine(const ProcedurePlan &plan, const QString &las
     const auto next = last + 1;
     if (next == tried.end())
         return progressLine(QT_TRANSLATE_NOOP("Wording", "That was the last migration in the trial."));
-    return progressLine(QT_TRANSLATE_NOOP("Wording", "By the trial's order, it is the turn of {migration} ({number} of "
-                                                     "{count}), which took {time} on the copy."),
-                        {{u"migration"_s, next->name},
-                         {u"number"_s, int(next - tried.begin())},
-                         {u"count"_s, int(tried.size() - 1)},
-                         {u"time"_s, timeOnCopy(next->seconds)}});
+    return progressLine(
+        QT_TRANSLATE_NOOP("Wording",
+                          "Next in the trial: {migration} ({number} of {count}), which took {time} on the copy."),
+        {{u"migration"_s, next->name},
+         {u"number"_s, int(next - tried.begin())},
+         {u"count"_s, int(tried.size() - 1)},
+         {u"time"_s, timeOnCopy(next->seconds)}});
 }
 
 /// The wait that a migration causes or suffers, or else the transaction that may be the migration.

@@ -114,7 +114,7 @@ TEST_F(FirstStart, AResumedUpgradeNamesTheMigration)
     EXPECT_THAT(after(u"141 last_old"_s), HasSubstr("quick (1 of 2)"));
     EXPECT_THAT(after(u"142 quick"_s), HasSubstr("slow (2 of 2), which took 1.9 s on the copy"));
     EXPECT_THAT(after(u"143 slow"_s), HasSubstr("last migration in the trial"));
-    EXPECT_THAT(after(u"150 strange"_s), testing::Not(HasSubstr("order")));
+    EXPECT_THAT(after(u"150 strange"_s), testing::Not(HasSubstr("Next")));
 }
 
 TEST_F(FirstStart, WithoutALoginItSaysWhatWasNotChecked)
