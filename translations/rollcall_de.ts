@@ -3346,10 +3346,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>What undoing does not bring back</source>
         <translation>Was sich nicht wiederherstellen lässt</translation>
     </message>
-    <message>
-        <source>What will happen</source>
-        <translation>Was geschehen wird</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
@@ -3379,20 +3375,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>No</source>
         <translation>Nein</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n question(s)</source>
-        <translation>
-            <numerusform>%n Frage</numerusform>
-            <numerusform>%n Fragen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more answered from your cluster</source>
-        <translation>
-            <numerusform>%n weitere hat Ihr Cluster beantwortet</numerusform>
-            <numerusform>%n weitere hat Ihr Cluster beantwortet</numerusform>
-        </translation>
     </message>
     <message>
         <source>Answered from your cluster (%1)</source>
@@ -3431,10 +3413,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>So machen Sie diesen Schritt rückgängig</translation>
     </message>
     <message>
-        <source>It decides what can be undone.</source>
-        <translation>Davon hängt ab, was sich rückgängig machen lässt.</translation>
-    </message>
-    <message>
         <source>Something may be worse. Finding out takes up to three minutes.</source>
         <translation>Etwas könnte schlechter laufen. Die Klärung dauert bis zu drei Minuten.</translation>
     </message>
@@ -3449,6 +3427,54 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>The cause is fixed</source>
         <translation>Die Ursache ist behoben</translation>
+    </message>
+    <message>
+        <source>%1, on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forget…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open Result…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try Again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try on a Copy…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The longest migrations</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Migration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Blocks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Steps, and changes that may concern you · %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes that matter only to some sites (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It decides whether a point above applies.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -4284,6 +4310,30 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>The server says</source>
         <translation>Der Server meldet</translation>
+    </message>
+    <message>
+        <source>Bring All to %1…</source>
+        <translation>Alle auf %1 bringen…</translation>
+    </message>
+    <message>
+        <source>Bring %1 to %2…</source>
+        <translation>%1 auf %2 bringen…</translation>
+    </message>
+    <message>
+        <source>Repair %1…</source>
+        <translation>%1 reparieren…</translation>
+    </message>
+    <message>
+        <source>Repair…</source>
+        <translation>Reparieren…</translation>
+    </message>
+    <message>
+        <source>Restart %1…</source>
+        <translation>%1 neu starten…</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Neu starten…</translation>
     </message>
 </context>
 <context>
@@ -15320,10 +15370,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Es dauert etwa {value}.</translation>
     </message>
     <message>
-        <source>That is a minute a step, plus soak time.</source>
-        <translation>Gerechnet ist eine Minute je Schritt plus Wartezeit.</translation>
-    </message>
-    <message>
         <source>A large database takes longer.</source>
         <translation>Eine große Datenbank braucht länger.</translation>
     </message>
@@ -15758,10 +15804,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Not clearly worse</source>
         <translation>Nicht deutlich schlechter</translation>
-    </message>
-    <message>
-        <source>No step cuts users off, but some requests can fail while two versions run.</source>
-        <translation>Kein Schritt unterbricht den Dienst, doch solange zwei Versionen laufen, können Anfragen fehlschlagen.</translation>
     </message>
     <message>
         <source>Something may be worse, but not clearly.</source>
@@ -16992,6 +17034,450 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>repeats weekly</source>
         <translation>wiederholt sich wöchentlich</translation>
+    </message>
+    <message>
+        <source>Open transactions were not checked: Rollcall cannot read the database.</source>
+        <translation>Offene Transaktionen wurden nicht geprüft: Rollcall kann die Datenbank nicht lesen.</translation>
+    </message>
+    <message>
+        <source>No long transaction was open on {server} before the start.</source>
+        <translation>Vor dem Start war auf {server} keine lange Transaktion offen.</translation>
+    </message>
+    <message>
+        <source>Session {pid} ({session}) has an open transaction on {server}, which can hold up a migration and the users behind it. Let it finish, or end it as postgres: {sql}</source>
+        <translation>Sitzung {pid} ({session}) hat auf {server} eine offene Transaktion, die eine Migration und damit die Benutzer aufhalten kann. Warten Sie ihr Ende ab, oder beenden Sie sie als postgres: {sql}</translation>
+    </message>
+    <message>
+        <source>No long transaction is open</source>
+        <translation>Keine lange Transaktion ist offen</translation>
+    </message>
+    <message>
+        <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is a guess: a minute a step, plus soak time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in all.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Can be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>About {value}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There will be downtime: all users are cut off for about {value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is {value} of measured migrations, plus a minute a step.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is a guess, and migrations come on top.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>of downtime for all users.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On the copy, no migration was seen to block reads or writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing blocked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For about {value}, users cannot read or write {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For about {value}, users cannot write to {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in which users cannot read or write {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in which users cannot write to {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>May interrupt users</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No downtime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing needs the backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Can probably be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>except for this:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You are up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to do</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall knows no newer patch of this release.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tried on a copy of your database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the first stage, {value}, was tried.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not tried on a copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid the risk, upgrade with downtime.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This plan goes by: {value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before the upgrade, if it applies</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run {command}, then plan with {option}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It ran on {host} at {time}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{name}: {time}. Blocks: {what}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is more to do for: {conditions}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The upgrade notes are {days} days old. Look for newer ones on the vendor&apos;s pages.</source>
+        <translation>Die Upgrade-Hinweise sind {days} Tage alt. Suchen Sie beim Hersteller nach neueren.</translation>
+    </message>
+    <message>
+        <source>The release data is {days} days old. Run {command} to look for newer versions.</source>
+        <translation>Die Release-Daten sind {days} Tage alt. Suchen Sie mit {command} nach neueren Versionen.</translation>
+    </message>
+    <message>
+        <source>Migrations block writes to {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial on a copy failed. Fix the cause, then try it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial on a copy ended with warnings.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial is not used: it tried {tried}, but the next upgrade is to {to}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup {name} of {date} cannot be restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup {name} of {date} can be restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{size} GB with about {posts} posts, in {time}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The migrations failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Migration {name} failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This release has no migrations that the backup lacks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The migrations ran in {time}, and undoing them gave back the same schema.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The migrations ran in {time}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing them failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing them did not give back the same schema.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What differs: {names}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{number} others</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading and writing {reads}; writing {writes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No table lock seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No table</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading and writing {reads}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writing {writes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The copy ran on PostgreSQL {here}, but the backup comes from {there}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Preparing the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restoring the backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Building indexes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running the migrations</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing the migrations</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial was stopped, and its copy was removed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox. Install the package bubblewrap.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox, and none could be made ({value}). Allow user namespaces for bubblewrap, or use another computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup was made with PostgreSQL {value}, which is newer than the one here. Install the package postgresql-{value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This release needs PostgreSQL {value} or later, on your database server too. To try it, install that here and name it with rollcall trial --postgres.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database needs PostgreSQL&apos;s extension {value}. Install it on this computer too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup is compressed. To read it, install the package {value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is a MySQL dump, and a trial needs PostgreSQL. Move to PostgreSQL first, or try the upgrade on a staging server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This backup holds a whole server. Dump only Mattermost&apos;s database, with pg_dump.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup is not a file or folder that pg_dump wrote. If it is encrypted or inside an archive, unpack it first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup can be restored, but holds no data of Mattermost 6.4 or later. Check which database was dumped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox may not read the backup or the release, not even for root. Run the trial as the files&apos; owner.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The release&apos;s program did not run as expected ({value}). A trial needs Mattermost 6.5 or later, and a folder in which programs may run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The copy would leave less than 1 GB free in {value}. Choose a folder on a larger disk, or use another computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A program of the trial was killed, perhaps for lack of memory. Try again, or use a larger computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>PostgreSQL on this computer could not run the trial: {value}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{version} (rolled back)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Have all long transactions and dumps ended?</source>
+        <translation>Sind alle langen Transaktionen und Dumps beendet?</translation>
+    </message>
+    <message>
+        <source>On the copy, the longest migration was {migration}, at {time}.</source>
+        <translation>Auf der Kopie war {migration} mit {time} die längste Migration.</translation>
+    </message>
+    <message>
+        <source>That was the last migration in the trial.</source>
+        <translation>Das war die letzte Migration im Probelauf.</translation>
+    </message>
+    <message>
+        <source>Next in the trial: {migration} ({number} of {count}), which took {time} on the copy.</source>
+        <translation>Im Probelauf folgte {migration} ({number} von {count}) und dauerte auf der Kopie {time}.</translation>
+    </message>
+    <message>
+        <source>Oldest open transaction: session {pid} ({session}).</source>
+        <translation>Älteste offene Transaktion: Sitzung {pid} ({session}).</translation>
+    </message>
+    <message>
+        <source>No longer checked, because the new version may have started.</source>
+        <translation>Wird nicht mehr geprüft, da die neue Version gestartet sein kann.</translation>
+    </message>
+    <message>
+        <source>Open transactions were not checked. List them with this step&apos;s SQL before the start.</source>
+        <translation>Offene Transaktionen wurden nicht geprüft. Listen Sie sie vor dem Start mit dem SQL dieses Schritts auf.</translation>
     </message>
 </context>
 <context>
@@ -19783,6 +20269,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Preparing the steps…</source>
         <translation>Die Schritte werden vorbereitet…</translation>
     </message>
+    <message>
+        <source>Bring %1 to %2…</source>
+        <translation>%1 auf %2 bringen…</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideForm</name>
@@ -20184,6 +20674,26 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Enter does not confirm this. Click the button or press Space.</source>
         <translation>Die Eingabetaste bestätigt dies nicht. Klicken Sie auf die Schaltfläche oder drücken Sie die Leertaste.</translation>
+    </message>
+    <message>
+        <source>Forget the trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its result is deleted, and the plan goes back to guesses.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the result of a trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start Anyway…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -22151,14 +22661,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Was zu tun ist</translation>
     </message>
     <message>
-        <source>Restart…</source>
-        <translation>Neu starten…</translation>
-    </message>
-    <message>
-        <source>Restart %1…</source>
-        <translation>%1 neu starten…</translation>
-    </message>
-    <message>
         <source>Copy Command</source>
         <translation>Befehl kopieren</translation>
     </message>
@@ -22632,6 +23134,33 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>%1 cannot be opened.</source>
         <translation>%1 lässt sich nicht öffnen.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ReleasesButton</name>
+    <message>
+        <source>Check for New Releases</source>
+        <translation>Nach neuen Releases suchen</translation>
+    </message>
+    <message>
+        <source>Reads versions and support dates from %1</source>
+        <translation>Liest Versionen und Supportfristen von %1</translation>
+    </message>
+    <message>
+        <source>Reading the release feed…</source>
+        <translation>Release-Feed wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: %1</source>
+        <translation>Nichts wurde geändert: %1</translation>
+    </message>
+    <message>
+        <source>The feed has nothing new.</source>
+        <translation>Der Feed enthält nichts Neues.</translation>
+    </message>
+    <message>
+        <source>Versions and support dates were updated.</source>
+        <translation>Versionen und Supportfristen wurden aktualisiert.</translation>
     </message>
 </context>
 <context>
@@ -23916,6 +24445,77 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Users</source>
         <translation>Benutzer</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrialDialog</name>
+    <message>
+        <source>Try on a Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try %1 on a copy of your database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Backup:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A file or folder written by pg_dump</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Release:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s tarball of %1, or its folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Make the copy in:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Progress of the trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open Result…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From rollcall trial on a larger computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start Trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the trial?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The copy is removed, and there is no result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop Trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keep Running</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

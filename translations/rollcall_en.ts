@@ -55,20 +55,6 @@
             <numerusform>%n things to fix before you start</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n question(s)</source>
-        <translation>
-            <numerusform>%n question</numerusform>
-            <numerusform>%n questions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more answered from your cluster</source>
-        <translation>
-            <numerusform>%n more was answered from your cluster</numerusform>
-            <numerusform>%n more were answered from your cluster</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>Headline</name>

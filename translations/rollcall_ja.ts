@@ -3341,10 +3341,6 @@ Or, after step 1 and mmctl auth login:</source>
         <source>What undoing does not bring back</source>
         <translation>切り戻しても元に戻らないもの</translation>
     </message>
-    <message>
-        <source>What will happen</source>
-        <translation>実行される内容</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
@@ -3372,18 +3368,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>No</source>
         <translation>いいえ</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n question(s)</source>
-        <translation>
-            <numerusform>%n 件の質問</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more answered from your cluster</source>
-        <translation>
-            <numerusform>ほか %n 件はクラスターの情報から回答済み</numerusform>
-        </translation>
     </message>
     <message>
         <source>Answered from your cluster (%1)</source>
@@ -3422,10 +3406,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>このステップを元に戻す方法</translation>
     </message>
     <message>
-        <source>It decides what can be undone.</source>
-        <translation>元に戻せる範囲がこれで決まります。</translation>
-    </message>
-    <message>
         <source>Something may be worse. Finding out takes up to three minutes.</source>
         <translation>悪化の可能性があります。判定には最大3分かかります。</translation>
     </message>
@@ -3440,6 +3420,54 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>The cause is fixed</source>
         <translation>原因は解消済みです</translation>
+    </message>
+    <message>
+        <source>%1, on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forget…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open Result…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try Again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try on a Copy…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The longest migrations</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Migration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Blocks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Steps, and changes that may concern you · %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes that matter only to some sites (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It decides whether a point above applies.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -4265,6 +4293,30 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>The server says</source>
         <translation>サーバーのメッセージ</translation>
+    </message>
+    <message>
+        <source>Bring All to %1…</source>
+        <translation>すべてを %1 に更新…</translation>
+    </message>
+    <message>
+        <source>Bring %1 to %2…</source>
+        <translation>%1 を %2 に更新…</translation>
+    </message>
+    <message>
+        <source>Repair %1…</source>
+        <translation>%1 を修復…</translation>
+    </message>
+    <message>
+        <source>Repair…</source>
+        <translation>修復…</translation>
+    </message>
+    <message>
+        <source>Restart %1…</source>
+        <translation>%1 を再起動…</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>再起動…</translation>
     </message>
 </context>
 <context>
@@ -15111,10 +15163,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>所要時間は約{value}です。</translation>
     </message>
     <message>
-        <source>That is a minute a step, plus soak time.</source>
-        <translation>1ステップを1分とし、経過観察の時間を加えた目安です。</translation>
-    </message>
-    <message>
         <source>A large database takes longer.</source>
         <translation>データベースが大きいとさらにかかります。</translation>
     </message>
@@ -15549,10 +15597,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Not clearly worse</source>
         <translation>明らかな悪化なし</translation>
-    </message>
-    <message>
-        <source>No step cuts users off, but some requests can fail while two versions run.</source>
-        <translation>サービスが止まるステップはありませんが、バージョンの混在中は一部のリクエストが失敗することがあります。</translation>
     </message>
     <message>
         <source>Something may be worse, but not clearly.</source>
@@ -16777,6 +16821,450 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>repeats weekly</source>
         <translation>毎週繰り返し</translation>
+    </message>
+    <message>
+        <source>Open transactions were not checked: Rollcall cannot read the database.</source>
+        <translation>未完了のトランザクションは未確認です。Rollcall はデータベースを読み取れません。</translation>
+    </message>
+    <message>
+        <source>No long transaction was open on {server} before the start.</source>
+        <translation>起動前、{server} に長時間のトランザクションはありませんでした。</translation>
+    </message>
+    <message>
+        <source>Session {pid} ({session}) has an open transaction on {server}, which can hold up a migration and the users behind it. Let it finish, or end it as postgres: {sql}</source>
+        <translation>セッション {pid} ({session}) が {server} でトランザクションを開いており、マイグレーションとユーザーを待たせるおそれがあります。完了を待つか、postgres として終了してください: {sql}</translation>
+    </message>
+    <message>
+        <source>No long transaction is open</source>
+        <translation>長時間のトランザクションがない</translation>
+    </message>
+    <message>
+        <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is a guess: a minute a step, plus soak time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in all.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Can be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>About {value}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There will be downtime: all users are cut off for about {value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is {value} of measured migrations, plus a minute a step.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is a guess, and migrations come on top.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>of downtime for all users.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On the copy, no migration was seen to block reads or writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing blocked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For about {value}, users cannot read or write {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For about {value}, users cannot write to {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in which users cannot read or write {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in which users cannot write to {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>May interrupt users</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No downtime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing needs the backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Can probably be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>except for this:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You are up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to do</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall knows no newer patch of this release.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tried on a copy of your database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the first stage, {value}, was tried.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not tried on a copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid the risk, upgrade with downtime.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This plan goes by: {value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before the upgrade, if it applies</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run {command}, then plan with {option}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It ran on {host} at {time}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{name}: {time}. Blocks: {what}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is more to do for: {conditions}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The upgrade notes are {days} days old. Look for newer ones on the vendor&apos;s pages.</source>
+        <translation>アップグレードの注意事項は {days} 日前のものです。ベンダーのページで最新のものを確認してください。</translation>
+    </message>
+    <message>
+        <source>The release data is {days} days old. Run {command} to look for newer versions.</source>
+        <translation>リリース情報は {days} 日前のものです。{command} で新しいバージョンを確認してください。</translation>
+    </message>
+    <message>
+        <source>Migrations block writes to {tables}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial on a copy failed. Fix the cause, then try it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial on a copy ended with warnings.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial is not used: it tried {tried}, but the next upgrade is to {to}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup {name} of {date} cannot be restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup {name} of {date} can be restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{size} GB with about {posts} posts, in {time}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The migrations failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Migration {name} failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This release has no migrations that the backup lacks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The migrations ran in {time}, and undoing them gave back the same schema.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The migrations ran in {time}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing them failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing them did not give back the same schema.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What differs: {names}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{number} others</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading and writing {reads}; writing {writes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No table lock seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No table</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading and writing {reads}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writing {writes}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The copy ran on PostgreSQL {here}, but the backup comes from {there}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Preparing the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restoring the backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Building indexes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running the migrations</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoing the migrations</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The trial was stopped, and its copy was removed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox. Install the package bubblewrap.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox, and none could be made ({value}). Allow user namespaces for bubblewrap, or use another computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup was made with PostgreSQL {value}, which is newer than the one here. Install the package postgresql-{value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This release needs PostgreSQL {value} or later, on your database server too. To try it, install that here and name it with rollcall trial --postgres.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database needs PostgreSQL&apos;s extension {value}. Install it on this computer too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup is compressed. To read it, install the package {value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is a MySQL dump, and a trial needs PostgreSQL. Move to PostgreSQL first, or try the upgrade on a staging server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This backup holds a whole server. Dump only Mattermost&apos;s database, with pg_dump.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup is not a file or folder that pg_dump wrote. If it is encrypted or inside an archive, unpack it first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup can be restored, but holds no data of Mattermost 6.4 or later. Check which database was dumped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox may not read the backup or the release, not even for root. Run the trial as the files&apos; owner.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The release&apos;s program did not run as expected ({value}). A trial needs Mattermost 6.5 or later, and a folder in which programs may run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The copy would leave less than 1 GB free in {value}. Choose a folder on a larger disk, or use another computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A program of the trial was killed, perhaps for lack of memory. Try again, or use a larger computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>PostgreSQL on this computer could not run the trial: {value}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{version} (rolled back)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Have all long transactions and dumps ended?</source>
+        <translation>長時間のトランザクションとダンプはすべて終了しましたか？</translation>
+    </message>
+    <message>
+        <source>On the copy, the longest migration was {migration}, at {time}.</source>
+        <translation>コピーで最も長かったマイグレーションは {migration} ({time}) でした。</translation>
+    </message>
+    <message>
+        <source>That was the last migration in the trial.</source>
+        <translation>これが試行での最後のマイグレーションでした。</translation>
+    </message>
+    <message>
+        <source>Next in the trial: {migration} ({number} of {count}), which took {time} on the copy.</source>
+        <translation>試行では次は {migration} ({number}/{count}) で、コピーでは {time} かかりました。</translation>
+    </message>
+    <message>
+        <source>Oldest open transaction: session {pid} ({session}).</source>
+        <translation>最も古い未完了のトランザクション: セッション {pid} ({session})。</translation>
+    </message>
+    <message>
+        <source>No longer checked, because the new version may have started.</source>
+        <translation>新しいバージョンが起動した可能性があるため、確認を終了しました。</translation>
+    </message>
+    <message>
+        <source>Open transactions were not checked. List them with this step&apos;s SQL before the start.</source>
+        <translation>未完了のトランザクションは未確認です。起動前にこのステップの SQL で確認してください。</translation>
     </message>
 </context>
 <context>
@@ -19555,6 +20043,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>Preparing the steps…</source>
         <translation>ステップを準備しています…</translation>
     </message>
+    <message>
+        <source>Bring %1 to %2…</source>
+        <translation>%1 を %2 に更新…</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideForm</name>
@@ -19953,6 +20445,26 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Enter does not confirm this. Click the button or press Space.</source>
         <translation>Enterキーでは確定できません。ボタンをクリックするか、スペースキーを押してください。</translation>
+    </message>
+    <message>
+        <source>Forget the trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its result is deleted, and the plan goes back to guesses.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the result of a trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start Anyway…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -21917,14 +22429,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>対処方法</translation>
     </message>
     <message>
-        <source>Restart…</source>
-        <translation>再起動…</translation>
-    </message>
-    <message>
-        <source>Restart %1…</source>
-        <translation>%1 を再起動…</translation>
-    </message>
-    <message>
         <source>Copy Command</source>
         <translation>コマンドをコピー</translation>
     </message>
@@ -22398,6 +22902,33 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>%1 cannot be opened.</source>
         <translation>%1を開けません。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ReleasesButton</name>
+    <message>
+        <source>Check for New Releases</source>
+        <translation>新しいリリースを確認</translation>
+    </message>
+    <message>
+        <source>Reads versions and support dates from %1</source>
+        <translation>%1 からバージョンとサポート期限を読み取ります</translation>
+    </message>
+    <message>
+        <source>Reading the release feed…</source>
+        <translation>リリースフィードを読み取り中…</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: %1</source>
+        <translation>何も変更されていません: %1</translation>
+    </message>
+    <message>
+        <source>The feed has nothing new.</source>
+        <translation>フィードに新しい情報はありません。</translation>
+    </message>
+    <message>
+        <source>Versions and support dates were updated.</source>
+        <translation>バージョンとサポート期限を更新しました。</translation>
     </message>
 </context>
 <context>
@@ -23680,6 +24211,77 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Users</source>
         <translation>ユーザー</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrialDialog</name>
+    <message>
+        <source>Try on a Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try %1 on a copy of your database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Backup:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A file or folder written by pg_dump</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Release:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s tarball of %1, or its folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Make the copy in:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Progress of the trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open Result…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From rollcall trial on a larger computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start Trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the trial?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The copy is removed, and there is no result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop Trial</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keep Running</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
