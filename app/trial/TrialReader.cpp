@@ -26,7 +26,7 @@ std::optional<Error> localTrouble(const QString &message)
         {u"trial.release_postgres"_s, QRegularExpression(uR"(minimum Postgres version.*Wanted: (\d+))"_s)},
         {u"trial.broken"_s,
          QRegularExpression(u"^(.*(support compression|compression not supported|shared_preload_libraries|"
-                            "collation .* for encoding .* does not exist).*)"_s)}};
+                            "(for encoding|role|tablespace) [^ ]+ does not exist).*)"_s)}};
     for (const auto &[code, pattern] : kinds) {
         if (const QRegularExpressionMatch match = pattern.match(message); match.hasMatch())
             return Error{code, match.captured(1)};

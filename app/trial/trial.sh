@@ -115,7 +115,6 @@ portable_sql() {
   sed -E '/^COPY .* FROM stdin;\r?$/,/^\\\.\r?$/b
     /^-- PostgreSQL database dump complete/w complete
     1,/^CREATE [^D]/{/^(DROP |ALTER |(CREATE|COMMENT ON) DATABASE |\\connect )/d}
-    1,/^CREATE TABLE/{/^CREATE SCHEMA public;/d}
     /^SET SESSION AUTHORIZATION \x27[^\x27]*\x27;/d
     /\x27/b
     /^(ALTER .* OWNER TO|GRANT|REVOKE|ALTER DEFAULT PRIVILEGES|SET default_tablespace) .*;\r?$/d
@@ -173,6 +172,7 @@ try() {
   take_release
   start_postgres
   must sql -f trial.sql
+  ! grep -aq '^CREATE SCHEMA public;' head || must sql -c 'DROP SCHEMA public' # after pg_dump -n
   say restoring
   repeat 0.5 'TABLE rollcall.restoring'
   began=$(date +%s%3N)
@@ -195,6 +195,7 @@ for inherited in /proc/1/fd/*; do
 done
 # Here, so that the copy is removed even if Rollcall is killed, and the disk is guarded while it is suspended.
 trap 'kill -KILL -1; say removing; wait; rm -rf /trial/*' EXIT
+trap : PIPE
 say started
 [ -r /dump ] || refuse unreadable
 exec 5</dump

@@ -104,7 +104,9 @@ TrialRow trialRowOf(const std::vector<TriedMigration> &migrations, const Phrases
     row.took = trialTime(row.seconds, phrases);
     row.isBlocking = !reads.isEmpty() || !writes.isEmpty();
     const char *blocks = QT_TRANSLATE_NOOP("Wording", "Reading and writing {reads}; writing {writes}");
-    if (!row.isBlocking)
+    if (!migrations.back().ok)
+        blocks = QT_TRANSLATE_NOOP("Wording", "Unknown: it failed");
+    else if (!row.isBlocking)
         blocks = std::ranges::any_of(migrations, &TriedMigration::isSampled)
                      ? QT_TRANSLATE_NOOP("Wording", "No table lock seen")
                      : QT_TRANSLATE_NOOP("Wording", "No table");

@@ -91,7 +91,7 @@ class Results(Scene):
         server.create('elsewhere', then='ALTER SCHEMA public RENAME TO chat')
         server.dump('site', '-Fd', '-f', self.folder / 'directory')
         for name, dump in {'directory': self.folder / 'directory',
-                           'tar, xz': lzma.compress(server.dump('site', '-Ft')),
+                           'tar, xz': lzma.compress(server.dump('site', '-Ft', '-n', 'public')),
                            'plain, gzip, own schema': gzip.compress(server.dump('elsewhere', '--clean')),
                            'inserts': server.dump('site', '--create', '--clean', '--rows-per-insert=100'),
                            'by PowerShell': server.dump('site').decode().replace('\n', '\r\n').encode('utf-16')}.items():
