@@ -223,13 +223,13 @@ void GuideRowView::addBar(const GuideRow &row, QBoxLayout &line)
     m_bar = row.bar.value_or(GuideRow::Bar());
     line.setContentsMargins(m_theme.unit(), m_theme.unit(0.5), m_theme.unit(), m_theme.unit(0.5));
     line.setSpacing(m_theme.unit(2));
-    line.setStretchFactor(m_column, 7);
+    line.setStretchFactor(m_column, 8);
     line.addStretch(3);
     m_barRoom = line.itemAt(line.count() - 1);
     while (m_cells.size() < row.cells.size()) {
         m_cells << new SheetLine(m_theme, m_text ? Label::Role::Body : Label::Role::Caption, this);
         m_cells.last()->setProperty(IsReadWithRow, m_text != nullptr);
-        line.addWidget(m_cells.last(), m_cells.size() == 1 ? 2 : 9);
+        line.addWidget(m_cells.last(), m_cells.size() == 1 ? 2 : 14);
     }
     m_cells.first()->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
 }

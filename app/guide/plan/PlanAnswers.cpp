@@ -8,6 +8,7 @@
 #include "health/wording/Phrases.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace rollcall {
 
@@ -143,12 +144,16 @@ private:
 
     Answer measuredLocks() const
     {
-        const std::vector<BlockedTime> times = blockedTimesOf(*m_trial);
+        std::vector<BlockedTime> times = blockedTimesOf(*m_trial);
         if (times.empty())
             return {{say(QT_TRANSLATE_NOOP("Wording", "On the copy, no migration was seen to block reads or writes.")),
                      {},
                      Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Nothing blocked"))};
+        if (times.back().seconds < 1) // too brief for a second sentence
+            times.resize(1);
+        for (BlockedTime &time : times)
+            time.seconds = std::ceil(time.seconds);
         QStringList sentences;
         for (const BlockedTime &time : times)
             sentences << say(

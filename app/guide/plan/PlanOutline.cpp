@@ -37,7 +37,7 @@ bool comesFirst(const Plan &plan, const PlanTask &task, const QSet<QString> &aff
         return false;
     if (std::ranges::any_of(plan.reasons, [&task](const PlanReason &reason) { return isTaskFor(reason, task); }))
         return true;
-    const bool wasTried = plan.trial && std::ranges::any_of(plan.notes, isItsMigration);
+    const bool wasTried = measurementOf(plan) && std::ranges::any_of(plan.notes, isItsMigration);
     return !wasTried && (task.condition.isEmpty() || affirmed.contains(task.condition));
 }
 

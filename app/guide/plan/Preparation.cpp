@@ -315,7 +315,9 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
             versionOffers(data, made.plan.from.value_or(Version()), input.today, wording, request.rollbacks);
         if (!data.releases.empty()) {
             made.canBeTried = made.stage.values.value(u"driver"_s) != u"mysql" && halfDoneVersion(input) != wanted;
-            made.isUpToDate = findReason(made.plan, PlanReason::Kind::NothingToDo) &&
+            const Release *line = data.release(*wanted);
+            const bool isSupported = line && (!line->supportEnds.isValid() || input.today <= line->supportEnds);
+            made.isUpToDate = isSupported && findReason(made.plan, PlanReason::Kind::NothingToDo) &&
                               std::ranges::none_of(made.versions, &VersionOffer::isRecommended);
         }
         made.tasks = tasksOf(made.plan, data);

@@ -46,7 +46,7 @@ struct Preparation
     Plan plan; ///< without `hasUpgradePlan`, it only names the cluster and the running version
     bool hasUpgradePlan = false;
     bool canBeTried = false;             ///< on a copy of its database
-    bool isUpToDate = false;             ///< the wanted version runs, and no other is recommended
+    bool isUpToDate = false;             ///< the wanted version runs, is supported, and no other is recommended
     std::vector<PlanQuestion> questions; ///< including the denied ones
     std::vector<PlanTask> tasks;
     std::vector<VersionOffer> versions;

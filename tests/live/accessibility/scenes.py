@@ -169,7 +169,7 @@ class Scenes(unittest.TestCase):
         desk.go_to('^10 s')
         self.say('Down', '1 Minute')
         self.say('Tab', 'Einzelheiten')
-        desk.go_to('^Warnung. Es lässt sich zurückrollen', 'Down')
+        desk.go_to('^Wahrscheinlich umkehrbar', 'Down')
         desk.hear('Once a password is entered')
         desk.go_to('^Upgrade starten')
         self.say('space', 'Starten dialog')
