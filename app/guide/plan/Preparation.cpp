@@ -204,7 +204,7 @@ void warnOfCriticalProblem(Plan &plan, const ClusterState &state, const Wording 
     }
 }
 
-void remarkOnHalfDone(Preparation &made, const PlanInput &input, const Wording &wording)
+void remarkOnHalfDone(Preparation &made, const ClusterState &state, const PlanInput &input, const Wording &wording)
 {
     const std::optional<Version> newest = halfDoneVersion(input);
     if (!newest)
@@ -217,6 +217,10 @@ void remarkOnHalfDone(Preparation &made, const PlanInput &input, const Wording &
         (node.version == newest ? ahead : behind) << node.name;
         if (skips && node.version == newest)
             made.stage.values.insert(node.name + u".isUpgraded"_s, u"yes"_s);
+    }
+    for (const TargetStatePtr &target : state.targets) { // one that was left drained needs its steps to get users again
+        if (std::ranges::count(target->findings, Code::ProxyNodeNotReached, &Finding::code) > 0)
+            made.stage.values.remove(target->settings.name + u".isUpgraded"_s);
     }
     const Phrases phrases(wording.language(), nullptr);
     addReason(
@@ -301,7 +305,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.questions = questionsOf(made.plan, data, input.facts, wording);
         dropDenied(made.plan, request.denied);
         addCircumstances(made.plan, state, request, wording);
-        remarkOnHalfDone(made, input, wording);
+        remarkOnHalfDone(made, state, input, wording);
         if (const TrialResult *measured = measurementOf(made.plan))
             remarkOnMeasuredLocks(made.plan, *measured);
         else

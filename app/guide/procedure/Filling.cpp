@@ -131,10 +131,7 @@ private:
         return {};
     }
 
-    bool hasPart(Part::For who) const
-    {
-        return std::ranges::count(m_procedure.parts, who, &Part::who) > 0;
-    }
+    bool hasPart(Part::For who) const { return std::ranges::count(m_procedure.parts, who, &Part::who) > 0; }
 
     QStringList groupOf(const Part &part) const
     {

@@ -111,9 +111,14 @@ TEST_F(PlanOutlines, FinishAHalfDoneUpgradeWithoutTouchingTheNewNode)
 {
     const QString to = bench.plan(u"upgrade"_s).to;
     bench.cluster.node(u"app2"_s).version = to;
-    for (int i = 0; i < 10; ++i)
-        bench.cluster.sweep();
-    const Preparation made = prepare(*bench.cluster.sweep(), {.choices = {.procedure = u"upgrade"_s, .to = to}}, rules);
+    Preparation made;
+    for (const bool isDrained : {true, false}) {
+        bench.cluster.node(u"app2"_s).isInProxy = !isDrained;
+        for (int i = 0; i < 10; ++i)
+            bench.cluster.sweep();
+        made = prepare(*bench.cluster.sweep(), {.choices = {.procedure = u"upgrade"_s, .to = to}}, rules);
+        EXPECT_EQ(made.steps->value().step(u"app2.undrain"_s) != nullptr, isDrained);
+    }
     EXPECT_THAT(page(made), testing::ContainsRegex("Go, with warnings.*bring app1 and app3 to"));
     EXPECT_FALSE(made.steps->value().step(u"app2.stop"_s));
     bench.start(made.steps->value());
