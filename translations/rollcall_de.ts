@@ -3430,51 +3430,51 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
     <message>
         <source>%1, on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, auf %2</translation>
     </message>
     <message>
         <source>Forget…</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwerfen…</translation>
     </message>
     <message>
         <source>Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnis öffnen…</translation>
     </message>
     <message>
         <source>Try Again…</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneut erproben…</translation>
     </message>
     <message>
         <source>Try on a Copy…</source>
-        <translation type="unfinished"></translation>
+        <translation>An einer Kopie erproben…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Die längsten Migrationen</translation>
     </message>
     <message>
         <source>Migration</source>
-        <translation type="unfinished"></translation>
+        <translation>Migration</translation>
     </message>
     <message>
         <source>Took</source>
-        <translation type="unfinished"></translation>
+        <translation>Dauer</translation>
     </message>
     <message>
         <source>Blocks</source>
-        <translation type="unfinished"></translation>
+        <translation>Blockiert</translation>
     </message>
     <message>
         <source>Steps, and changes that may concern you · %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Schritte sowie Änderungen, die Sie betreffen könnten · %1</translation>
     </message>
     <message>
         <source>Changes that matter only to some sites (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderungen, die nur manche Installationen betreffen (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
-        <translation type="unfinished"></translation>
+        <translation>Davon hängt ab, ob ein Punkt weiter oben zutrifft.</translation>
     </message>
 </context>
 <context>
@@ -17053,167 +17053,167 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf der Kopie dauerten die Migrationen {value}. Der Rest ist geschätzt: eine Minute pro Schritt plus Wartezeit.</translation>
     </message>
     <message>
         <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist geschätzt: eine Minute pro Schritt plus Wartezeit.</translation>
     </message>
     <message>
         <source>in all.</source>
-        <translation type="unfinished"></translation>
+        <translation>insgesamt.</translation>
     </message>
     <message>
         <source>Cannot be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht umkehrbar</translation>
     </message>
     <message>
         <source>Nothing to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts zurückzunehmen</translation>
     </message>
     <message>
         <source>Can be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Umkehrbar</translation>
     </message>
     <message>
         <source>About {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>Etwa {value}</translation>
     </message>
     <message>
         <source>Not known</source>
-        <translation type="unfinished"></translation>
+        <translation>Unbekannt</translation>
     </message>
     <message>
         <source>Downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausfallzeit</translation>
     </message>
     <message>
         <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gibt eine Ausfallzeit: Alle Benutzer sind etwa {value} lang getrennt.</translation>
     </message>
     <message>
         <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das sind {value} für gemessene Migrationen plus eine Minute pro Schritt.</translation>
     </message>
     <message>
         <source>That is a guess, and migrations come on top.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist geschätzt, und die Migrationen kommen hinzu.</translation>
     </message>
     <message>
         <source>of downtime for all users.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausfallzeit für alle Benutzer.</translation>
     </message>
     <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf der Kopie war keine Migration zu sehen, die Lesen oder Schreiben blockiert.</translation>
     </message>
     <message>
         <source>Nothing blocked</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts blockiert</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Etwa {value} lang können Benutzer {tables} weder lesen noch schreiben.</translation>
     </message>
     <message>
         <source>For about {value}, users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Etwa {value} lang können Benutzer nicht in {tables} schreiben.</translation>
     </message>
     <message>
         <source>in which users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>lang können Benutzer {tables} weder lesen noch schreiben.</translation>
     </message>
     <message>
         <source>in which users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>lang können Benutzer nicht in {tables} schreiben.</translation>
     </message>
     <message>
         <source>May interrupt users</source>
-        <translation type="unfinished"></translation>
+        <translation>Unterbrechung möglich</translation>
     </message>
     <message>
         <source>No downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Ausfallzeit</translation>
     </message>
     <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur die Sicherung bringt das alte Schema zurück. Auf der Kopie dauerte ihre Wiederherstellung {value}.</translation>
     </message>
     <message>
         <source>Undoing needs the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück nur mit Sicherung</translation>
     </message>
     <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Schema lässt sich zurückrollen. Prüfen Sie die Upgrade-Hinweise auf unumkehrbare Änderungen an Daten.</translation>
     </message>
     <message>
         <source>Can probably be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Wahrscheinlich umkehrbar</translation>
     </message>
     <message>
         <source>except for this:</source>
-        <translation type="unfinished"></translation>
+        <translation>bis auf Folgendes:</translation>
     </message>
     <message>
         <source>You are up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie sind auf dem aktuellen Stand</translation>
     </message>
     <message>
         <source>Nothing to do</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts zu tun</translation>
     </message>
     <message>
         <source>Rollcall knows no newer patch of this release.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall kennt keinen neueren Patch dieses Releases.</translation>
     </message>
     <message>
         <source>Not now</source>
-        <translation type="unfinished"></translation>
+        <translation>Jetzt nicht</translation>
     </message>
     <message>
         <source>Tried on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>An einer Kopie Ihrer Datenbank erprobt</translation>
     </message>
     <message>
         <source>Only the first stage, {value}, was tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur die erste Etappe, {value}, wurde erprobt.</translation>
     </message>
     <message>
         <source>Not tried on a copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht an einer Kopie erprobt</translation>
     </message>
     <message>
         <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Antworten oben sind geschätzt. Ein Probelauf misst die Migrationen an einer Sicherung, getrennt von der Produktion.</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Upgrade mit Ausfallzeit vermeidet das Risiko.</translation>
     </message>
     <message>
         <source>This plan goes by: {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Plan richtet sich nach: {value}.</translation>
     </message>
     <message>
         <source>Before the upgrade, if it applies</source>
-        <translation type="unfinished"></translation>
+        <translation>Vor dem Upgrade, falls zutreffend</translation>
     </message>
     <message>
         <source>Run {command}, then plan with {option}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie {command} aus und planen Sie dann mit {option}.</translation>
     </message>
     <message>
         <source>It ran on {host} at {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgeführt auf {host} am {time}.</translation>
     </message>
     <message>
         <source>{name}: {time}. Blocks: {what}</source>
-        <translation type="unfinished"></translation>
+        <translation>{name}: {time}. Blockiert: {what}</translation>
     </message>
     <message>
         <source>There is more to do for: {conditions}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Weitere Aufgaben gibt es für: {conditions}.</translation>
     </message>
     <message>
         <source>The upgrade notes are {days} days old. Look for newer ones on the vendor&apos;s pages.</source>
@@ -17225,39 +17225,39 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>Migrations block writes to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Migrationen blockieren das Schreiben in {tables}.</translation>
     </message>
     <message>
         <source>The trial on a copy failed. Fix the cause, then try it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probelauf an einer Kopie ist fehlgeschlagen. Beheben Sie die Ursache und wiederholen Sie ihn.</translation>
     </message>
     <message>
         <source>The trial on a copy ended with warnings.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probelauf an einer Kopie endete mit Warnungen.</translation>
     </message>
     <message>
         <source>The trial is not used: it tried {tried}, but the next upgrade is to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probelauf zählt nicht: Er galt {tried}, das nächste Upgrade führt aber auf {to}.</translation>
     </message>
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probelauf zählt nicht: Seine Sicherung hat das Schema {tried}, diese Datenbank aber {own}. Erproben Sie eine neue Sicherung.</translation>
     </message>
     <message>
         <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probelauf zählt nicht: Kein Knoten nennt seine Migrationen, daher lässt sich das Schema der Sicherung nicht vergleichen. Dazu ist ein Token nötig, das die System Console lesen darf.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation type="unfinished"></translation>
+        <translation>{problem} Beheben Sie zuerst dieses kritische Problem, es sei denn, das Upgrade löst es.</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
-        <translation type="unfinished"></translation>
+        <translation>Das letzte Upgrade auf {to} wurde am {date} zurückgerollt. {cause}</translation>
     </message>
     <message>
         <source>An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Upgrade ist halb fertig: {to} läuft auf {ahead}. Bringen Sie {nodes} auf {to}, um es abzuschließen.</translation>
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
@@ -17449,7 +17449,7 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>{version} (rolled back)</source>
-        <translation type="unfinished"></translation>
+        <translation>{version} (zurückgerollt)</translation>
     </message>
     <message>
         <source>Have all long transactions and dumps ended?</source>
@@ -17478,6 +17478,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Open transactions were not checked. List them with this step&apos;s SQL before the start.</source>
         <translation>Offene Transaktionen wurden nicht geprüft. Listen Sie sie vor dem Start mit dem SQL dieses Schritts auf.</translation>
+    </message>
+    <message>
+        <source>Unknown: it failed</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20677,23 +20681,23 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>Forget the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Probelauf verwerfen</translation>
     </message>
     <message>
         <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Ergebnis wird gelöscht, und der Plan beruht wieder auf Schätzungen.</translation>
     </message>
     <message>
         <source>&amp;Forget</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Verwerfen</translation>
     </message>
     <message>
         <source>Open the result of a trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnis eines Probelaufs öffnen</translation>
     </message>
     <message>
         <source>&amp;Start Anyway…</source>
-        <translation type="unfinished"></translation>
+        <translation>Trotzdem s&amp;tarten…</translation>
     </message>
 </context>
 <context>

@@ -3430,51 +3430,51 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
     <message>
         <source>%1, on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, en %2</translation>
     </message>
     <message>
         <source>Forget…</source>
-        <translation type="unfinished"></translation>
+        <translation>Olvidar…</translation>
     </message>
     <message>
         <source>Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir resultado…</translation>
     </message>
     <message>
         <source>Try Again…</source>
-        <translation type="unfinished"></translation>
+        <translation>Probar de nuevo…</translation>
     </message>
     <message>
         <source>Try on a Copy…</source>
-        <translation type="unfinished"></translation>
+        <translation>Probar en una copia…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Las migraciones más largas</translation>
     </message>
     <message>
         <source>Migration</source>
-        <translation type="unfinished"></translation>
+        <translation>Migración</translation>
     </message>
     <message>
         <source>Took</source>
-        <translation type="unfinished"></translation>
+        <translation>Duración</translation>
     </message>
     <message>
         <source>Blocks</source>
-        <translation type="unfinished"></translation>
+        <translation>Bloquea</translation>
     </message>
     <message>
         <source>Steps, and changes that may concern you · %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Pasos y cambios que pueden afectarle · %1</translation>
     </message>
     <message>
         <source>Changes that matter only to some sites (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Cambios que solo afectan a algunas instalaciones (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
-        <translation type="unfinished"></translation>
+        <translation>De ello depende que se aplique un punto anterior.</translation>
     </message>
 </context>
 <context>
@@ -17053,167 +17053,167 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las migraciones tardaron {value} en la copia. El resto es una estimación: un minuto por paso, más el tiempo de observación.</translation>
     </message>
     <message>
         <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es una estimación: un minuto por paso, más el tiempo de observación.</translation>
     </message>
     <message>
         <source>in all.</source>
-        <translation type="unfinished"></translation>
+        <translation>en total.</translation>
     </message>
     <message>
         <source>Cannot be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>No se puede deshacer</translation>
     </message>
     <message>
         <source>Nothing to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Nada que deshacer</translation>
     </message>
     <message>
         <source>Can be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Se puede deshacer</translation>
     </message>
     <message>
         <source>About {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>Aprox. {value}</translation>
     </message>
     <message>
         <source>Not known</source>
-        <translation type="unfinished"></translation>
+        <translation>Se desconoce</translation>
     </message>
     <message>
         <source>Downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>Interrupción</translation>
     </message>
     <message>
         <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Habrá una interrupción: todos los usuarios quedarán sin servicio durante aproximadamente {value}.</translation>
     </message>
     <message>
         <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation type="unfinished"></translation>
+        <translation>Son {value} de migraciones medidas, más un minuto por paso.</translation>
     </message>
     <message>
         <source>That is a guess, and migrations come on top.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es una estimación, a la que se suman las migraciones.</translation>
     </message>
     <message>
         <source>of downtime for all users.</source>
-        <translation type="unfinished"></translation>
+        <translation>de interrupción para todos los usuarios.</translation>
     </message>
     <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
-        <translation type="unfinished"></translation>
+        <translation>En la copia no se vio ninguna migración que bloqueara lecturas o escrituras.</translation>
     </message>
     <message>
         <source>Nothing blocked</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin bloqueos</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Durante aproximadamente {value}, los usuarios no pueden leer ni escribir en {tables}.</translation>
     </message>
     <message>
         <source>For about {value}, users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Durante aproximadamente {value}, los usuarios no pueden escribir en {tables}.</translation>
     </message>
     <message>
         <source>in which users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>sin que los usuarios puedan leer ni escribir en {tables}.</translation>
     </message>
     <message>
         <source>in which users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>sin que los usuarios puedan escribir en {tables}.</translation>
     </message>
     <message>
         <source>May interrupt users</source>
-        <translation type="unfinished"></translation>
+        <translation>Posible interrupción</translation>
     </message>
     <message>
         <source>No downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin interrupción</translation>
     </message>
     <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo la copia de seguridad recupera el esquema anterior. En la prueba, restaurarla llevó {value}.</translation>
     </message>
     <message>
         <source>Undoing needs the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>Deshacer exige restaurar</translation>
     </message>
     <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
-        <translation type="unfinished"></translation>
+        <translation>El esquema se puede revertir. Busque cambios irreversibles de datos en las notas de actualización.</translation>
     </message>
     <message>
         <source>Can probably be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Probablemente reversible</translation>
     </message>
     <message>
         <source>except for this:</source>
-        <translation type="unfinished"></translation>
+        <translation>salvo esto:</translation>
     </message>
     <message>
         <source>You are up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>Está al día</translation>
     </message>
     <message>
         <source>Nothing to do</source>
-        <translation type="unfinished"></translation>
+        <translation>Nada que hacer</translation>
     </message>
     <message>
         <source>Rollcall knows no newer patch of this release.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall no conoce ningún parche más reciente de esta versión.</translation>
     </message>
     <message>
         <source>Not now</source>
-        <translation type="unfinished"></translation>
+        <translation>Ahora no</translation>
     </message>
     <message>
         <source>Tried on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>Probado en una copia de su base de datos</translation>
     </message>
     <message>
         <source>Only the first stage, {value}, was tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo se probó la primera etapa, {value}.</translation>
     </message>
     <message>
         <source>Not tried on a copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin probar en una copia</translation>
     </message>
     <message>
         <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las respuestas anteriores son estimaciones. Una prueba mide las migraciones en una copia de seguridad, fuera de producción.</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para evitar el riesgo, actualice con interrupción.</translation>
     </message>
     <message>
         <source>This plan goes by: {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este plan se basa en: {value}.</translation>
     </message>
     <message>
         <source>Before the upgrade, if it applies</source>
-        <translation type="unfinished"></translation>
+        <translation>Antes de actualizar, si procede</translation>
     </message>
     <message>
         <source>Run {command}, then plan with {option}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute {command} y luego planifique con {option}.</translation>
     </message>
     <message>
         <source>It ran on {host} at {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se ejecutó en {host} el {time}.</translation>
     </message>
     <message>
         <source>{name}: {time}. Blocks: {what}</source>
-        <translation type="unfinished"></translation>
+        <translation>{name}: {time}. Bloquea: {what}</translation>
     </message>
     <message>
         <source>There is more to do for: {conditions}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Hay más tareas para: {conditions}.</translation>
     </message>
     <message>
         <source>The upgrade notes are {days} days old. Look for newer ones on the vendor&apos;s pages.</source>
@@ -17225,39 +17225,39 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>Migrations block writes to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las migraciones bloquean las escrituras en {tables}.</translation>
     </message>
     <message>
         <source>The trial on a copy failed. Fix the cause, then try it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba en una copia falló. Corrija la causa y repítala.</translation>
     </message>
     <message>
         <source>The trial on a copy ended with warnings.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba en una copia terminó con advertencias.</translation>
     </message>
     <message>
         <source>The trial is not used: it tried {tried}, but the next upgrade is to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba no se usa: se hizo con {tried}, pero la próxima actualización es a {to}.</translation>
     </message>
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba no se usa: su copia de seguridad tiene el esquema {tried}, pero esta base de datos tiene {own}. Pruebe con una nueva.</translation>
     </message>
     <message>
         <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba no se usa: ningún nodo enumera sus migraciones, así que no se puede comparar el esquema de la copia de seguridad. Hace falta un token que pueda leer System Console.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation type="unfinished"></translation>
+        <translation>{problem} Resuelva primero este problema crítico, salvo que la actualización sea la solución.</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
-        <translation type="unfinished"></translation>
+        <translation>La última actualización a {to} se revirtió el {date}. {cause}</translation>
     </message>
     <message>
         <source>An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Hay una actualización a medias: {to} se ejecuta en {ahead}. Para terminarla, lleve {nodes} a {to}.</translation>
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
@@ -17449,7 +17449,7 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>{version} (rolled back)</source>
-        <translation type="unfinished"></translation>
+        <translation>{version} (revertida)</translation>
     </message>
     <message>
         <source>Have all long transactions and dumps ended?</source>
@@ -17478,6 +17478,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Open transactions were not checked. List them with this step&apos;s SQL before the start.</source>
         <translation>No se comprobaron las transacciones abiertas. Lístelas con el SQL de este paso antes del inicio.</translation>
+    </message>
+    <message>
+        <source>Unknown: it failed</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20677,23 +20681,23 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>Forget the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Olvidar la prueba</translation>
     </message>
     <message>
         <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se elimina su resultado y el plan vuelve a las estimaciones.</translation>
     </message>
     <message>
         <source>&amp;Forget</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Olvidar</translation>
     </message>
     <message>
         <source>Open the result of a trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir el resultado de una prueba</translation>
     </message>
     <message>
         <source>&amp;Start Anyway…</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Iniciar de todos modos…</translation>
     </message>
 </context>
 <context>

@@ -3430,51 +3430,51 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>%1, on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, sur %2</translation>
     </message>
     <message>
         <source>Forget…</source>
-        <translation type="unfinished"></translation>
+        <translation>Oublier…</translation>
     </message>
     <message>
         <source>Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ouvrir un résultat…</translation>
     </message>
     <message>
         <source>Try Again…</source>
-        <translation type="unfinished"></translation>
+        <translation>Réessayer…</translation>
     </message>
     <message>
         <source>Try on a Copy…</source>
-        <translation type="unfinished"></translation>
+        <translation>Essayer sur une copie…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Les migrations les plus longues</translation>
     </message>
     <message>
         <source>Migration</source>
-        <translation type="unfinished"></translation>
+        <translation>Migration</translation>
     </message>
     <message>
         <source>Took</source>
-        <translation type="unfinished"></translation>
+        <translation>Durée</translation>
     </message>
     <message>
         <source>Blocks</source>
-        <translation type="unfinished"></translation>
+        <translation>Bloque</translation>
     </message>
     <message>
         <source>Steps, and changes that may concern you · %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Étapes et changements pouvant vous concerner · %1</translation>
     </message>
     <message>
         <source>Changes that matter only to some sites (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Changements qui ne concernent que certains sites (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
-        <translation type="unfinished"></translation>
+        <translation>La réponse détermine si un point ci-dessus s’applique.</translation>
     </message>
 </context>
 <context>
@@ -17037,7 +17037,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Open transactions were not checked: Rollcall cannot read the database.</source>
-        <translation>Les transactions ouvertes n’ont pas été vérifiées : Rollcall ne peut pas lire la base de données.</translation>
+        <translation>Les transactions ouvertes n’ont pas été vérifiées&#xa0;: Rollcall ne peut pas lire la base de données.</translation>
     </message>
     <message>
         <source>No long transaction was open on {server} before the start.</source>
@@ -17045,7 +17045,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Session {pid} ({session}) has an open transaction on {server}, which can hold up a migration and the users behind it. Let it finish, or end it as postgres: {sql}</source>
-        <translation>La session {pid} ({session}) a une transaction ouverte sur {server}, qui peut bloquer une migration, et donc les utilisateurs. Laissez-la finir, ou arrêtez-la en tant que postgres : {sql}</translation>
+        <translation>La session {pid} ({session}) a une transaction ouverte sur {server}, qui peut bloquer une migration, et donc les utilisateurs. Laissez-la finir, ou arrêtez-la en tant que postgres&#xa0;: {sql}</translation>
     </message>
     <message>
         <source>No long transaction is open</source>
@@ -17053,167 +17053,167 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les migrations ont pris {value} sur la copie. Le reste est estimé&#xa0;: une minute par étape, plus le temps d’observation.</translation>
     </message>
     <message>
         <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>C’est une estimation&#xa0;: une minute par étape, plus le temps d’observation.</translation>
     </message>
     <message>
         <source>in all.</source>
-        <translation type="unfinished"></translation>
+        <translation>au total.</translation>
     </message>
     <message>
         <source>Cannot be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Irréversible</translation>
     </message>
     <message>
         <source>Nothing to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Rien à annuler</translation>
     </message>
     <message>
         <source>Can be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Réversible</translation>
     </message>
     <message>
         <source>About {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>Environ {value}</translation>
     </message>
     <message>
         <source>Not known</source>
-        <translation type="unfinished"></translation>
+        <translation>Inconnu</translation>
     </message>
     <message>
         <source>Downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>Interruption</translation>
     </message>
     <message>
         <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Il y aura une interruption&#xa0;: tous les utilisateurs seront coupés pendant environ {value}.</translation>
     </message>
     <message>
         <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation type="unfinished"></translation>
+        <translation>Soit {value} de migrations mesurées, plus une minute par étape.</translation>
     </message>
     <message>
         <source>That is a guess, and migrations come on top.</source>
-        <translation type="unfinished"></translation>
+        <translation>C’est une estimation, à laquelle s’ajoutent les migrations.</translation>
     </message>
     <message>
         <source>of downtime for all users.</source>
-        <translation type="unfinished"></translation>
+        <translation>d’interruption pour tous les utilisateurs.</translation>
     </message>
     <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sur la copie, aucun blocage des lectures ou des écritures par une migration n’a été observé.</translation>
     </message>
     <message>
         <source>Nothing blocked</source>
-        <translation type="unfinished"></translation>
+        <translation>Aucun blocage</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pendant environ {value}, les utilisateurs ne peuvent ni lire ni écrire dans {tables}.</translation>
     </message>
     <message>
         <source>For about {value}, users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pendant environ {value}, les utilisateurs ne peuvent pas écrire dans {tables}.</translation>
     </message>
     <message>
         <source>in which users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>sans que les utilisateurs puissent lire ni écrire dans {tables}.</translation>
     </message>
     <message>
         <source>in which users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>sans que les utilisateurs puissent écrire dans {tables}.</translation>
     </message>
     <message>
         <source>May interrupt users</source>
-        <translation type="unfinished"></translation>
+        <translation>Interruption possible</translation>
     </message>
     <message>
         <source>No downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>Sans interruption</translation>
     </message>
     <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Seule la sauvegarde rétablit l’ancien schéma. Sa restauration a pris {value} sur la copie.</translation>
     </message>
     <message>
         <source>Undoing needs the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>Annuler exige la sauvegarde</translation>
     </message>
     <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
-        <translation type="unfinished"></translation>
+        <translation>Le schéma peut être rétabli. Cherchez les modifications irréversibles des données dans les notes de mise à niveau.</translation>
     </message>
     <message>
         <source>Can probably be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Probablement réversible</translation>
     </message>
     <message>
         <source>except for this:</source>
-        <translation type="unfinished"></translation>
+        <translation>sauf ceci&#xa0;:</translation>
     </message>
     <message>
         <source>You are up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>Vous êtes à jour</translation>
     </message>
     <message>
         <source>Nothing to do</source>
-        <translation type="unfinished"></translation>
+        <translation>Rien à faire</translation>
     </message>
     <message>
         <source>Rollcall knows no newer patch of this release.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall ne connaît aucun correctif plus récent de cette version.</translation>
     </message>
     <message>
         <source>Not now</source>
-        <translation type="unfinished"></translation>
+        <translation>Pas maintenant</translation>
     </message>
     <message>
         <source>Tried on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>Essayé sur une copie de votre base de données</translation>
     </message>
     <message>
         <source>Only the first stage, {value}, was tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>Seul le premier palier, {value}, a été essayé.</translation>
     </message>
     <message>
         <source>Not tried on a copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Non essayé sur une copie</translation>
     </message>
     <message>
         <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les réponses ci-dessus sont des estimations. Un essai mesure les migrations sur une sauvegarde, hors production.</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pour éviter ce risque, faites la mise à niveau avec interruption.</translation>
     </message>
     <message>
         <source>This plan goes by: {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ce plan retient&#xa0;: {value}.</translation>
     </message>
     <message>
         <source>Before the upgrade, if it applies</source>
-        <translation type="unfinished"></translation>
+        <translation>Avant la mise à niveau, le cas échéant</translation>
     </message>
     <message>
         <source>Run {command}, then plan with {option}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécutez {command}, puis planifiez avec {option}.</translation>
     </message>
     <message>
         <source>It ran on {host} at {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécuté sur {host} le {time}.</translation>
     </message>
     <message>
         <source>{name}: {time}. Blocks: {what}</source>
-        <translation type="unfinished"></translation>
+        <translation>{name}&#xa0;: {time}. Bloque&#xa0;: {what}</translation>
     </message>
     <message>
         <source>There is more to do for: {conditions}.</source>
-        <translation type="unfinished"></translation>
+        <translation>D’autres tâches concernent&#xa0;: {conditions}.</translation>
     </message>
     <message>
         <source>The upgrade notes are {days} days old. Look for newer ones on the vendor&apos;s pages.</source>
@@ -17225,39 +17225,39 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Migrations block writes to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les migrations bloquent les écritures dans {tables}.</translation>
     </message>
     <message>
         <source>The trial on a copy failed. Fix the cause, then try it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’essai sur une copie a échoué. Corrigez la cause, puis recommencez.</translation>
     </message>
     <message>
         <source>The trial on a copy ended with warnings.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’essai sur une copie s’est terminé avec des avertissements.</translation>
     </message>
     <message>
         <source>The trial is not used: it tried {tried}, but the next upgrade is to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’essai n’est pas utilisé&#xa0;: il portait sur {tried}, mais la prochaine mise à niveau mène à {to}.</translation>
     </message>
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’essai n’est pas utilisé&#xa0;: sa sauvegarde a le schéma {tried}, mais cette base a {own}. Essayez une nouvelle sauvegarde.</translation>
     </message>
     <message>
         <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’essai n’est pas utilisé&#xa0;: aucun nœud ne liste ses migrations, le schéma de la sauvegarde ne peut donc pas être comparé. Il faut un jeton autorisé à lire System Console.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation type="unfinished"></translation>
+        <translation>{problem} Corrigez d’abord ce problème critique, sauf si la mise à niveau le résout.</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
-        <translation type="unfinished"></translation>
+        <translation>La dernière mise à niveau vers {to} a été annulée le {date}. {cause}</translation>
     </message>
     <message>
         <source>An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Une mise à niveau est inachevée&#xa0;: {to} tourne sur {ahead}. Pour la terminer, passez {nodes} à {to}.</translation>
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
@@ -17449,11 +17449,11 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>{version} (rolled back)</source>
-        <translation type="unfinished"></translation>
+        <translation>{version} (annulée)</translation>
     </message>
     <message>
         <source>Have all long transactions and dumps ended?</source>
-        <translation>Les transactions longues et les sauvegardes sont-elles toutes terminées ?</translation>
+        <translation>Les transactions longues et les sauvegardes sont-elles toutes terminées&#xa0;?</translation>
     </message>
     <message>
         <source>On the copy, the longest migration was {migration}, at {time}.</source>
@@ -17465,11 +17465,11 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Next in the trial: {migration} ({number} of {count}), which took {time} on the copy.</source>
-        <translation>Suivante dans l’essai : {migration} ({number} sur {count}), qui a pris {time} sur la copie.</translation>
+        <translation>Suivante dans l’essai&#xa0;: {migration} ({number} sur {count}), qui a pris {time} sur la copie.</translation>
     </message>
     <message>
         <source>Oldest open transaction: session {pid} ({session}).</source>
-        <translation>Plus ancienne transaction ouverte : session {pid} ({session}).</translation>
+        <translation>Plus ancienne transaction ouverte&#xa0;: session {pid} ({session}).</translation>
     </message>
     <message>
         <source>No longer checked, because the new version may have started.</source>
@@ -17478,6 +17478,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Open transactions were not checked. List them with this step&apos;s SQL before the start.</source>
         <translation>Les transactions ouvertes n’ont pas été vérifiées. Listez-les avec le SQL de cette étape avant le démarrage.</translation>
+    </message>
+    <message>
+        <source>Unknown: it failed</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20677,23 +20681,23 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Forget the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Oublier l’essai</translation>
     </message>
     <message>
         <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation type="unfinished"></translation>
+        <translation>Son résultat est supprimé et le plan revient aux estimations.</translation>
     </message>
     <message>
         <source>&amp;Forget</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Oublier</translation>
     </message>
     <message>
         <source>Open the result of a trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Ouvrir le résultat d’un essai</translation>
     </message>
     <message>
         <source>&amp;Start Anyway…</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Démarrer quand même…</translation>
     </message>
 </context>
 <context>
@@ -23152,7 +23156,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Nothing was changed: %1</source>
-        <translation>Rien n’a été modifié : %1</translation>
+        <translation>Rien n’a été modifié&#xa0;: %1</translation>
     </message>
     <message>
         <source>The feed has nothing new.</source>

@@ -3423,51 +3423,51 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
     <message>
         <source>%1, on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1、%2 で実行</translation>
     </message>
     <message>
         <source>Forget…</source>
-        <translation type="unfinished"></translation>
+        <translation>破棄…</translation>
     </message>
     <message>
         <source>Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>結果を開く…</translation>
     </message>
     <message>
         <source>Try Again…</source>
-        <translation type="unfinished"></translation>
+        <translation>再試行…</translation>
     </message>
     <message>
         <source>Try on a Copy…</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーで試行…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>時間のかかるマイグレーション</translation>
     </message>
     <message>
         <source>Migration</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーション</translation>
     </message>
     <message>
         <source>Took</source>
-        <translation type="unfinished"></translation>
+        <translation>所要時間</translation>
     </message>
     <message>
         <source>Blocks</source>
-        <translation type="unfinished"></translation>
+        <translation>ブロック対象</translation>
     </message>
     <message>
         <source>Steps, and changes that may concern you · %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ステップと、影響しうる変更 · %1</translation>
     </message>
     <message>
         <source>Changes that matter only to some sites (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>一部の環境にのみ影響する変更 (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
-        <translation type="unfinished"></translation>
+        <translation>上記の項目が該当するかどうかが、これで決まります。</translation>
     </message>
 </context>
 <context>
@@ -16840,167 +16840,167 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーでのマイグレーションは{value}でした。残りは1ステップ1分に経過観察の時間を加えた推測です。</translation>
     </message>
     <message>
         <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation type="unfinished"></translation>
+        <translation>1ステップ1分に経過観察の時間を加えた推測です。</translation>
     </message>
     <message>
         <source>in all.</source>
-        <translation type="unfinished"></translation>
+        <translation>全体の所要時間です。</translation>
     </message>
     <message>
         <source>Cannot be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>元に戻せません</translation>
     </message>
     <message>
         <source>Nothing to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>戻す必要なし</translation>
     </message>
     <message>
         <source>Can be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>元に戻せます</translation>
     </message>
     <message>
         <source>About {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>約{value}</translation>
     </message>
     <message>
         <source>Not known</source>
-        <translation type="unfinished"></translation>
+        <translation>不明</translation>
     </message>
     <message>
         <source>Downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>ダウンタイム</translation>
     </message>
     <message>
         <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>ダウンタイムが発生します。全ユーザーが約{value}利用できなくなります。</translation>
     </message>
     <message>
         <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation type="unfinished"></translation>
+        <translation>実測したマイグレーションの{value}に、1ステップ1分を加えた値です。</translation>
     </message>
     <message>
         <source>That is a guess, and migrations come on top.</source>
-        <translation type="unfinished"></translation>
+        <translation>これは推測で、さらにマイグレーションの時間が加わります。</translation>
     </message>
     <message>
         <source>of downtime for all users.</source>
-        <translation type="unfinished"></translation>
+        <translation>全ユーザーのダウンタイムです。</translation>
     </message>
     <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーでは、読み書きをブロックするマイグレーションは見られませんでした。</translation>
     </message>
     <message>
         <source>Nothing blocked</source>
-        <translation type="unfinished"></translation>
+        <translation>ブロックなし</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>約{value}の間、ユーザーは{tables}を読み書きできません。</translation>
     </message>
     <message>
         <source>For about {value}, users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>約{value}の間、ユーザーは{tables}に書き込めません。</translation>
     </message>
     <message>
         <source>in which users cannot read or write {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>この間、ユーザーは{tables}を読み書きできません。</translation>
     </message>
     <message>
         <source>in which users cannot write to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>この間、ユーザーは{tables}に書き込めません。</translation>
     </message>
     <message>
         <source>May interrupt users</source>
-        <translation type="unfinished"></translation>
+        <translation>中断の可能性あり</translation>
     </message>
     <message>
         <source>No downtime</source>
-        <translation type="unfinished"></translation>
+        <translation>ダウンタイムなし</translation>
     </message>
     <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>元のスキーマに戻すにはバックアップが必要です。コピーでの復元には{value}かかりました。</translation>
     </message>
     <message>
         <source>Undoing needs the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>戻すにはバックアップが必要</translation>
     </message>
     <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
-        <translation type="unfinished"></translation>
+        <translation>スキーマはロールバックできます。元に戻せないデータの変更がないか、アップグレードノートで確認してください。</translation>
     </message>
     <message>
         <source>Can probably be undone</source>
-        <translation type="unfinished"></translation>
+        <translation>おそらく元に戻せます</translation>
     </message>
     <message>
         <source>except for this:</source>
-        <translation type="unfinished"></translation>
+        <translation>ただし次を除きます:</translation>
     </message>
     <message>
         <source>You are up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>最新の状態です</translation>
     </message>
     <message>
         <source>Nothing to do</source>
-        <translation type="unfinished"></translation>
+        <translation>必要な作業はありません</translation>
     </message>
     <message>
         <source>Rollcall knows no newer patch of this release.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall が把握している限り、このリリースに新しいパッチはありません。</translation>
     </message>
     <message>
         <source>Not now</source>
-        <translation type="unfinished"></translation>
+        <translation>今は見合わせてください</translation>
     </message>
     <message>
         <source>Tried on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>データベースのコピーで試行済み</translation>
     </message>
     <message>
         <source>Only the first stage, {value}, was tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行したのは最初の段階の {value} だけです。</translation>
     </message>
     <message>
         <source>Not tried on a copy</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーでは未試行</translation>
     </message>
     <message>
         <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation type="unfinished"></translation>
+        <translation>上記は推測です。試行では、本番環境から切り離してバックアップ上でマイグレーションを計測します。</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
-        <translation type="unfinished"></translation>
+        <translation>リスクを避けるには、ダウンタイムありでアップグレードしてください。</translation>
     </message>
     <message>
         <source>This plan goes by: {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>この計画の前提: {value}。</translation>
     </message>
     <message>
         <source>Before the upgrade, if it applies</source>
-        <translation type="unfinished"></translation>
+        <translation>アップグレード前（該当する場合）</translation>
     </message>
     <message>
         <source>Run {command}, then plan with {option}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{command} を実行してから、{option} を付けて計画してください。</translation>
     </message>
     <message>
         <source>It ran on {host} at {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{time} に {host} で実行しました。</translation>
     </message>
     <message>
         <source>{name}: {time}. Blocks: {what}</source>
-        <translation type="unfinished"></translation>
+        <translation>{name}: {time}。ブロック対象: {what}</translation>
     </message>
     <message>
         <source>There is more to do for: {conditions}.</source>
-        <translation type="unfinished"></translation>
+        <translation>次の場合は追加の作業があります: {conditions}。</translation>
     </message>
     <message>
         <source>The upgrade notes are {days} days old. Look for newer ones on the vendor&apos;s pages.</source>
@@ -17012,39 +17012,39 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>Migrations block writes to {tables}.</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーションが{tables}への書き込みをブロックします。</translation>
     </message>
     <message>
         <source>The trial on a copy failed. Fix the cause, then try it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーでの試行に失敗しました。原因を解消してから再試行してください。</translation>
     </message>
     <message>
         <source>The trial on a copy ended with warnings.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーでの試行は警告付きで終了しました。</translation>
     </message>
     <message>
         <source>The trial is not used: it tried {tried}, but the next upgrade is to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行結果は使用しません。試行したのは {tried} ですが、次のアップグレード先は {to} です。</translation>
     </message>
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行結果は使用しません。バックアップのスキーマは {tried} ですが、このデータベースは {own} です。新しいバックアップで試行してください。</translation>
     </message>
     <message>
         <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行結果は使用しません。マイグレーションの一覧を返すノードがなく、バックアップのスキーマと比較できません。システムコンソールを読み取れるトークンが必要です。</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation type="unfinished"></translation>
+        <translation>{problem} アップグレードで解決する場合を除き、先にこの重大な問題を解消してください。</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
-        <translation type="unfinished"></translation>
+        <translation>前回の {to} へのアップグレードは {date} にロールバックされました。{cause}</translation>
     </message>
     <message>
         <source>An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.</source>
-        <translation type="unfinished"></translation>
+        <translation>アップグレードが途中です。{ahead}では {to} が動作しています。完了するには{nodes}を {to} に更新してください。</translation>
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
@@ -17236,7 +17236,7 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>{version} (rolled back)</source>
-        <translation type="unfinished"></translation>
+        <translation>{version}（ロールバック済み）</translation>
     </message>
     <message>
         <source>Have all long transactions and dumps ended?</source>
@@ -17265,6 +17265,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Open transactions were not checked. List them with this step&apos;s SQL before the start.</source>
         <translation>未完了のトランザクションは未確認です。起動前にこのステップの SQL で確認してください。</translation>
+    </message>
+    <message>
+        <source>Unknown: it failed</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20448,23 +20452,23 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>Forget the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>試行結果の破棄</translation>
     </message>
     <message>
         <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation type="unfinished"></translation>
+        <translation>結果は削除され、計画は推測に戻ります。</translation>
     </message>
     <message>
         <source>&amp;Forget</source>
-        <translation type="unfinished"></translation>
+        <translation>破棄(&amp;F)</translation>
     </message>
     <message>
         <source>Open the result of a trial</source>
-        <translation type="unfinished"></translation>
+        <translation>試行結果を開く</translation>
     </message>
     <message>
         <source>&amp;Start Anyway…</source>
-        <translation type="unfinished"></translation>
+        <translation>それでも開始(&amp;S)…</translation>
     </message>
 </context>
 <context>
