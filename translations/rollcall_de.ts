@@ -17261,191 +17261,191 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sicherung {name} vom {date} lässt sich nicht wiederherstellen.</translation>
     </message>
     <message>
         <source>The backup {name} of {date} can be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sicherung {name} vom {date} lässt sich wiederherstellen.</translation>
     </message>
     <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{size} GB mit etwa {posts} Beiträgen, in {time}.</translation>
     </message>
     <message>
         <source>The migrations failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Migrationen sind fehlgeschlagen.</translation>
     </message>
     <message>
         <source>Migration {name} failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Migration {name} ist fehlgeschlagen.</translation>
     </message>
     <message>
         <source>This release has no migrations that the backup lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Version enthält keine Migration, die der Sicherung fehlt.</translation>
     </message>
     <message>
         <source>The migrations ran in {time}, and undoing them gave back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Migrationen dauerten {time}; nach dem Zurücknehmen war das Schema wie zuvor.</translation>
     </message>
     <message>
         <source>The migrations ran in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Migrationen dauerten {time}.</translation>
     </message>
     <message>
         <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zurücknehmen wurde nicht erprobt: Vor 8.0 gibt es dafür keinen Befehl.</translation>
     </message>
     <message>
         <source>Undoing them failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zurücknehmen ist fehlgeschlagen.</translation>
     </message>
     <message>
         <source>Undoing them did not give back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach dem Zurücknehmen war das Schema nicht wie zuvor.</translation>
     </message>
     <message>
         <source>What differs: {names}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Unterschiede: {names}.</translation>
     </message>
     <message>
         <source>{number} others</source>
-        <translation type="unfinished"></translation>
+        <translation>{number} weitere</translation>
     </message>
     <message>
         <source>Reading and writing {reads}; writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen und Schreiben in {reads}; Schreiben in {writes}</translation>
     </message>
     <message>
         <source>No table lock seen</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Tabellensperre beobachtet</translation>
     </message>
     <message>
         <source>No table</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Tabelle</translation>
     </message>
     <message>
         <source>Reading and writing {reads}</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen und Schreiben in {reads}</translation>
     </message>
     <message>
         <source>Writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>Schreiben in {writes}</translation>
     </message>
     <message>
         <source>The copy ran on PostgreSQL {here}, but the backup comes from {there}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Kopie lief auf PostgreSQL {here}, die Sicherung stammt aber von {there}.</translation>
     </message>
     <message>
         <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Locale {locale} war für die Kopie nicht installiert; Ihr Server kann für Indizes daher länger brauchen.</translation>
     </message>
     <message>
         <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihr Datenbankserver kann schneller oder langsamer sein, und eine Migration wartet auch auf offene Transaktionen. Plugins, Datenbankrechte und der Serverstart wurden nicht erprobt.</translation>
     </message>
     <message>
         <source>Preparing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopie wird vorbereitet</translation>
     </message>
     <message>
         <source>Restoring the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>Sicherung wird wiederhergestellt</translation>
     </message>
     <message>
         <source>Building indexes</source>
-        <translation type="unfinished"></translation>
+        <translation>Indizes werden erstellt</translation>
     </message>
     <message>
         <source>Running the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Migrationen laufen</translation>
     </message>
     <message>
         <source>Undoing the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Migrationen werden zurückgenommen</translation>
     </message>
     <message>
         <source>Removing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopie wird gelöscht</translation>
     </message>
     <message>
         <source>The trial was stopped, and its copy was removed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probelauf wurde abgebrochen und die Kopie gelöscht.</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox. Install the package bubblewrap.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Probelauf braucht eine Sandbox. Installieren Sie das Paket bubblewrap.</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox, and none could be made ({value}). Allow user namespaces for bubblewrap, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Probelauf braucht eine Sandbox, doch sie ließ sich nicht anlegen ({value}). Erlauben Sie bubblewrap Benutzer-Namensräume oder nutzen Sie einen anderen Computer.</translation>
     </message>
     <message>
         <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Probelauf braucht die Serverprogramme von PostgreSQL. Installieren Sie das Paket postgresql; der Dienst muss nicht laufen.</translation>
     </message>
     <message>
         <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
-        <translation type="unfinished"></translation>
+        <translation>In {value} gibt es kein initdb. Geben Sie den Ordner mit den Serverprogrammen von PostgreSQL an.</translation>
     </message>
     <message>
         <source>The backup was made with PostgreSQL {value}, which is newer than the one here. Install the package postgresql-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sicherung wurde mit PostgreSQL {value} erstellt; die Version hier ist älter. Installieren Sie das Paket postgresql-{value}.</translation>
     </message>
     <message>
         <source>This release needs PostgreSQL {value} or later, on your database server too. To try it, install that here and name it with rollcall trial --postgres.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Version braucht PostgreSQL {value} oder neuer, auch auf Ihrem Datenbankserver. Installieren Sie es für den Probelauf hier und geben Sie es mit rollcall trial --postgres an.</translation>
     </message>
     <message>
         <source>The database needs PostgreSQL&apos;s extension {value}. Install it on this computer too.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenbank braucht die PostgreSQL-Erweiterung {value}. Installieren Sie sie auch auf diesem Computer.</translation>
     </message>
     <message>
         <source>The backup is compressed. To read it, install the package {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sicherung ist komprimiert. Installieren Sie zum Lesen das Paket {value}.</translation>
     </message>
     <message>
         <source>This is a MySQL dump, and a trial needs PostgreSQL. Move to PostgreSQL first, or try the upgrade on a staging server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist ein MySQL-Dump, ein Probelauf braucht aber PostgreSQL. Wechseln Sie zuerst zu PostgreSQL oder erproben Sie das Upgrade auf einem Testserver.</translation>
     </message>
     <message>
         <source>This backup holds a whole server. Dump only Mattermost&apos;s database, with pg_dump.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Sicherung enthält einen ganzen Server. Sichern Sie mit pg_dump nur die Datenbank von Mattermost.</translation>
     </message>
     <message>
         <source>The backup is not a file or folder that pg_dump wrote. If it is encrypted or inside an archive, unpack it first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sicherung stammt nicht von pg_dump. Falls sie verschlüsselt ist oder in einem Archiv liegt, entpacken Sie sie zuerst.</translation>
     </message>
     <message>
         <source>The backup can be restored, but holds no data of Mattermost 6.4 or later. Check which database was dumped.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sicherung lässt sich wiederherstellen, enthält aber keine Daten von Mattermost 6.4 oder neuer. Prüfen Sie, welche Datenbank gesichert wurde.</translation>
     </message>
     <message>
         <source>The sandbox may not read the backup or the release, not even for root. Run the trial as the files&apos; owner.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sandbox darf die Sicherung oder die neue Version nicht lesen, auch nicht als root. Starten Sie den Probelauf als Eigentümer der Dateien.</translation>
     </message>
     <message>
         <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Version enthält kein lesbares bin/mattermost ({value}). Geben Sie das Archiv des Herstellers oder den entpackten Ordner an.</translation>
     </message>
     <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Version ist für eine andere Architektur gebaut. Laden Sie für den Probelauf die für linux-{value} herunter.</translation>
     </message>
     <message>
         <source>The release&apos;s program did not run as expected ({value}). A trial needs Mattermost 6.5 or later, and a folder in which programs may run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Programm der Version lief nicht wie erwartet ({value}). Ein Probelauf braucht Mattermost 6.5 oder neuer und einen Ordner, in dem Programme laufen dürfen.</translation>
     </message>
     <message>
         <source>The copy would leave less than 1 GB free in {value}. Choose a folder on a larger disk, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit der Kopie bliebe in {value} weniger als 1 GB frei. Wählen Sie einen Ordner auf einem größeren Datenträger oder einen anderen Computer.</translation>
     </message>
     <message>
         <source>A program of the trial was killed, perhaps for lack of memory. Try again, or use a larger computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Programm des Probelaufs wurde beendet, vielleicht aus Speichermangel. Versuchen Sie es erneut oder nutzen Sie einen größeren Computer.</translation>
     </message>
     <message>
         <source>PostgreSQL on this computer could not run the trial: {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL auf diesem Computer konnte den Probelauf nicht ausführen: {value}</translation>
     </message>
     <message>
         <source>{version} (rolled back)</source>
@@ -17481,7 +17481,7 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
     <message>
         <source>Unknown: it failed</source>
-        <translation type="unfinished"></translation>
+        <translation>Unbekannt, da fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -24455,71 +24455,71 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <name>rollcall::TrialDialog</name>
     <message>
         <source>Try on a Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>An einer Kopie erproben</translation>
     </message>
     <message>
         <source>Try %1 on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 an einer Kopie Ihrer Datenbank erproben</translation>
     </message>
     <message>
         <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall stellt eine Sicherung auf diesem Computer wieder her, führt die Migrationen der Version aus und nimmt sie zurück. Die Kopie hat kein Netzwerk, erreicht Ihre Server also nicht, und wird danach gelöscht.</translation>
     </message>
     <message>
         <source>&amp;Backup:</source>
-        <translation type="unfinished"></translation>
+        <translation>S&amp;icherung:</translation>
     </message>
     <message>
         <source>A file or folder written by pg_dump</source>
-        <translation type="unfinished"></translation>
+        <translation>Datei oder Ordner von pg_dump</translation>
     </message>
     <message>
         <source>&amp;Release:</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Version:</translation>
     </message>
     <message>
         <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Archiv des Herstellers für %1 oder dessen Ordner</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Kopie anlegen in:</translation>
     </message>
     <message>
         <source>Progress of the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Fortschritt des Probelaufs</translation>
     </message>
     <message>
         <source>&amp;Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Ergebnis öffnen…</translation>
     </message>
     <message>
         <source>From rollcall trial on a larger computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Von rollcall trial auf einem größeren Computer</translation>
     </message>
     <message>
         <source>&amp;Start Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Probelauf &amp;starten</translation>
     </message>
     <message>
         <source>Browse…</source>
-        <translation type="unfinished"></translation>
+        <translation>Durchsuchen…</translation>
     </message>
     <message>
         <source>Stop the trial?</source>
-        <translation type="unfinished"></translation>
+        <translation>Probelauf abbrechen?</translation>
     </message>
     <message>
         <source>The copy is removed, and there is no result.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Kopie wird gelöscht, und es gibt kein Ergebnis.</translation>
     </message>
     <message>
         <source>&amp;Stop Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Probelauf &amp;abbrechen</translation>
     </message>
     <message>
         <source>&amp;Keep Running</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Weiterlaufen lassen</translation>
     </message>
 </context>
 <context>

@@ -17261,191 +17261,191 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia de seguridad {name} del {date} no se puede restaurar.</translation>
     </message>
     <message>
         <source>The backup {name} of {date} can be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia de seguridad {name} del {date} se puede restaurar.</translation>
     </message>
     <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{size} GB con unos {posts} mensajes, en {time}.</translation>
     </message>
     <message>
         <source>The migrations failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las migraciones fallaron.</translation>
     </message>
     <message>
         <source>Migration {name} failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>La migración {name} falló.</translation>
     </message>
     <message>
         <source>This release has no migrations that the backup lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta versión no trae migraciones que falten en la copia de seguridad.</translation>
     </message>
     <message>
         <source>The migrations ran in {time}, and undoing them gave back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las migraciones tardaron {time}, y al deshacerlas se recuperó el mismo esquema.</translation>
     </message>
     <message>
         <source>The migrations ran in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las migraciones tardaron {time}.</translation>
     </message>
     <message>
         <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se probó a deshacerlas: antes de la 8.0 no hay un comando para ello.</translation>
     </message>
     <message>
         <source>Undoing them failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudieron deshacer.</translation>
     </message>
     <message>
         <source>Undoing them did not give back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>Al deshacerlas no se recuperó el mismo esquema.</translation>
     </message>
     <message>
         <source>What differs: {names}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diferencias: {names}.</translation>
     </message>
     <message>
         <source>{number} others</source>
-        <translation type="unfinished"></translation>
+        <translation>Otras {number}</translation>
     </message>
     <message>
         <source>Reading and writing {reads}; writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>Lectura y escritura en {reads}; escritura en {writes}</translation>
     </message>
     <message>
         <source>No table lock seen</source>
-        <translation type="unfinished"></translation>
+        <translation>Ningún bloqueo de tabla observado</translation>
     </message>
     <message>
         <source>No table</source>
-        <translation type="unfinished"></translation>
+        <translation>Ninguna tabla</translation>
     </message>
     <message>
         <source>Reading and writing {reads}</source>
-        <translation type="unfinished"></translation>
+        <translation>Lectura y escritura en {reads}</translation>
     </message>
     <message>
         <source>Writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>Escritura en {writes}</translation>
     </message>
     <message>
         <source>The copy ran on PostgreSQL {here}, but the backup comes from {there}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba usó PostgreSQL {here}, pero la copia de seguridad procede de {there}.</translation>
     </message>
     <message>
         <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
-        <translation type="unfinished"></translation>
+        <translation>La configuración regional {locale} no estaba instalada para la copia, así que su servidor puede tardar más en crear índices.</translation>
     </message>
     <message>
         <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>Su servidor de base de datos puede ser más rápido o más lento, y una migración también espera a las transacciones abiertas. No se probaron los plugins, los privilegios de la base de datos ni el arranque del servidor.</translation>
     </message>
     <message>
         <source>Preparing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Preparando la copia</translation>
     </message>
     <message>
         <source>Restoring the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>Restaurando la copia de seguridad</translation>
     </message>
     <message>
         <source>Building indexes</source>
-        <translation type="unfinished"></translation>
+        <translation>Creando índices</translation>
     </message>
     <message>
         <source>Running the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecutando las migraciones</translation>
     </message>
     <message>
         <source>Undoing the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Deshaciendo las migraciones</translation>
     </message>
     <message>
         <source>Removing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Eliminando la copia</translation>
     </message>
     <message>
         <source>The trial was stopped, and its copy was removed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se detuvo la prueba y se eliminó su copia.</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox. Install the package bubblewrap.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba solo se ejecuta en un entorno aislado. Instale el paquete bubblewrap.</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox, and none could be made ({value}). Allow user namespaces for bubblewrap, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba solo se ejecuta en un entorno aislado, y no se pudo crear ({value}). Permita a bubblewrap usar espacios de nombres de usuario, o use otro equipo.</translation>
     </message>
     <message>
         <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba necesita los programas de servidor de PostgreSQL. Instale el paquete postgresql; no hace falta que su servicio esté en marcha.</translation>
     </message>
     <message>
         <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
-        <translation type="unfinished"></translation>
+        <translation>No hay ningún initdb en {value}. Indique la carpeta de los programas de servidor de PostgreSQL.</translation>
     </message>
     <message>
         <source>The backup was made with PostgreSQL {value}, which is newer than the one here. Install the package postgresql-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia de seguridad se hizo con PostgreSQL {value}, más reciente que el de este equipo. Instale el paquete postgresql-{value}.</translation>
     </message>
     <message>
         <source>This release needs PostgreSQL {value} or later, on your database server too. To try it, install that here and name it with rollcall trial --postgres.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta versión necesita PostgreSQL {value} o posterior, también en su servidor de base de datos. Para probarla, instálelo aquí e indíquelo con rollcall trial --postgres.</translation>
     </message>
     <message>
         <source>The database needs PostgreSQL&apos;s extension {value}. Install it on this computer too.</source>
-        <translation type="unfinished"></translation>
+        <translation>La base de datos necesita la extensión {value} de PostgreSQL. Instálela también en este equipo.</translation>
     </message>
     <message>
         <source>The backup is compressed. To read it, install the package {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia de seguridad está comprimida. Para leerla, instale el paquete {value}.</translation>
     </message>
     <message>
         <source>This is a MySQL dump, and a trial needs PostgreSQL. Move to PostgreSQL first, or try the upgrade on a staging server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es un volcado de MySQL, y la prueba necesita PostgreSQL. Migre antes a PostgreSQL, o pruebe la actualización en un servidor de preproducción.</translation>
     </message>
     <message>
         <source>This backup holds a whole server. Dump only Mattermost&apos;s database, with pg_dump.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta copia de seguridad contiene un servidor entero. Vuelque solo la base de datos de Mattermost, con pg_dump.</translation>
     </message>
     <message>
         <source>The backup is not a file or folder that pg_dump wrote. If it is encrypted or inside an archive, unpack it first.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia de seguridad no es un archivo ni una carpeta de pg_dump. Si está cifrada o empaquetada, extráigala primero.</translation>
     </message>
     <message>
         <source>The backup can be restored, but holds no data of Mattermost 6.4 or later. Check which database was dumped.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia de seguridad se puede restaurar, pero no contiene datos de Mattermost 6.4 o posterior. Compruebe qué base de datos se volcó.</translation>
     </message>
     <message>
         <source>The sandbox may not read the backup or the release, not even for root. Run the trial as the files&apos; owner.</source>
-        <translation type="unfinished"></translation>
+        <translation>El entorno aislado no puede leer la copia de seguridad o la versión, ni siquiera como root. Ejecute la prueba como propietario de los archivos.</translation>
     </message>
     <message>
         <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>La versión no contiene un bin/mattermost legible ({value}). Indique el tarball del fabricante o su carpeta extraída.</translation>
     </message>
     <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La versión está compilada para otra arquitectura. Para la prueba, descargue la de linux-{value}.</translation>
     </message>
     <message>
         <source>The release&apos;s program did not run as expected ({value}). A trial needs Mattermost 6.5 or later, and a folder in which programs may run.</source>
-        <translation type="unfinished"></translation>
+        <translation>El programa de la versión no se ejecutó como se esperaba ({value}). La prueba necesita Mattermost 6.5 o posterior y una carpeta que permita ejecutar programas.</translation>
     </message>
     <message>
         <source>The copy would leave less than 1 GB free in {value}. Choose a folder on a larger disk, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia dejaría menos de 1 GB libre en {value}. Elija una carpeta en un disco más grande, o use otro equipo.</translation>
     </message>
     <message>
         <source>A program of the trial was killed, perhaps for lack of memory. Try again, or use a larger computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se forzó el cierre de un programa de la prueba, quizá por falta de memoria. Vuelva a intentarlo, o use un equipo más potente.</translation>
     </message>
     <message>
         <source>PostgreSQL on this computer could not run the trial: {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>El PostgreSQL de este equipo no pudo ejecutar la prueba: {value}</translation>
     </message>
     <message>
         <source>{version} (rolled back)</source>
@@ -17481,7 +17481,7 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>Unknown: it failed</source>
-        <translation type="unfinished"></translation>
+        <translation>Se desconoce: falló</translation>
     </message>
 </context>
 <context>
@@ -24455,71 +24455,71 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <name>rollcall::TrialDialog</name>
     <message>
         <source>Try on a Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Probar en una copia</translation>
     </message>
     <message>
         <source>Try %1 on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>Probar %1 en una copia de su base de datos</translation>
     </message>
     <message>
         <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall restaura una copia de seguridad en este equipo, ejecuta las migraciones de la versión y las deshace. La copia no tiene red, así que no puede llegar a sus servidores, y se elimina al terminar.</translation>
     </message>
     <message>
         <source>&amp;Backup:</source>
-        <translation type="unfinished"></translation>
+        <translation>Copia de &amp;seguridad:</translation>
     </message>
     <message>
         <source>A file or folder written by pg_dump</source>
-        <translation type="unfinished"></translation>
+        <translation>Un archivo o una carpeta de pg_dump</translation>
     </message>
     <message>
         <source>&amp;Release:</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Versión:</translation>
     </message>
     <message>
         <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation type="unfinished"></translation>
+        <translation>El tarball de %1 del fabricante, o su carpeta</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
-        <translation type="unfinished"></translation>
+        <translation>C&amp;rear la copia en:</translation>
     </message>
     <message>
         <source>Progress of the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Progreso de la prueba</translation>
     </message>
     <message>
         <source>&amp;Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Abrir resultado…</translation>
     </message>
     <message>
         <source>From rollcall trial on a larger computer</source>
-        <translation type="unfinished"></translation>
+        <translation>De rollcall trial en un equipo más potente</translation>
     </message>
     <message>
         <source>&amp;Start Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Iniciar prueba</translation>
     </message>
     <message>
         <source>Browse…</source>
-        <translation type="unfinished"></translation>
+        <translation>Examinar…</translation>
     </message>
     <message>
         <source>Stop the trial?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Detener la prueba?</translation>
     </message>
     <message>
         <source>The copy is removed, and there is no result.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copia se elimina y no habrá resultado.</translation>
     </message>
     <message>
         <source>&amp;Stop Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Detener prueba</translation>
     </message>
     <message>
         <source>&amp;Keep Running</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Continuar</translation>
     </message>
 </context>
 <context>

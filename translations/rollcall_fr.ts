@@ -17261,191 +17261,191 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>La sauvegarde {name} du {date} ne peut pas être restaurée.</translation>
     </message>
     <message>
         <source>The backup {name} of {date} can be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>La sauvegarde {name} du {date} peut être restaurée.</translation>
     </message>
     <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{size} Go avec environ {posts} messages, en {time}.</translation>
     </message>
     <message>
         <source>The migrations failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les migrations ont échoué.</translation>
     </message>
     <message>
         <source>Migration {name} failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>La migration {name} a échoué.</translation>
     </message>
     <message>
         <source>This release has no migrations that the backup lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cette version n’apporte aucune migration absente de la sauvegarde.</translation>
     </message>
     <message>
         <source>The migrations ran in {time}, and undoing them gave back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les migrations ont pris {time}, et leur annulation a rétabli le même schéma.</translation>
     </message>
     <message>
         <source>The migrations ran in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les migrations ont pris {time}.</translation>
     </message>
     <message>
         <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Leur annulation n’a pas été essayée : aucune commande ne le permet avant la 8.0.</translation>
     </message>
     <message>
         <source>Undoing them failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Leur annulation a échoué.</translation>
     </message>
     <message>
         <source>Undoing them did not give back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>Leur annulation n’a pas rétabli le même schéma.</translation>
     </message>
     <message>
         <source>What differs: {names}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Différences : {names}.</translation>
     </message>
     <message>
         <source>{number} others</source>
-        <translation type="unfinished"></translation>
+        <translation>{number} autres</translation>
     </message>
     <message>
         <source>Reading and writing {reads}; writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>Lecture et écriture de {reads} ; écriture de {writes}</translation>
     </message>
     <message>
         <source>No table lock seen</source>
-        <translation type="unfinished"></translation>
+        <translation>Aucun verrou de table observé</translation>
     </message>
     <message>
         <source>No table</source>
-        <translation type="unfinished"></translation>
+        <translation>Aucune table</translation>
     </message>
     <message>
         <source>Reading and writing {reads}</source>
-        <translation type="unfinished"></translation>
+        <translation>Lecture et écriture de {reads}</translation>
     </message>
     <message>
         <source>Writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>Écriture de {writes}</translation>
     </message>
     <message>
         <source>The copy ran on PostgreSQL {here}, but the backup comes from {there}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copie a tourné sur PostgreSQL {here}, mais la sauvegarde provient de {there}.</translation>
     </message>
     <message>
         <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
-        <translation type="unfinished"></translation>
+        <translation>La locale {locale} n’était pas installée pour la copie ; votre serveur peut donc mettre plus de temps à créer les index.</translation>
     </message>
     <message>
         <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>Votre serveur de base de données peut être plus rapide ou plus lent, et une migration attend aussi les transactions ouvertes. Les plugins, les droits sur la base et le démarrage du serveur n’ont pas été essayés.</translation>
     </message>
     <message>
         <source>Preparing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Préparation de la copie</translation>
     </message>
     <message>
         <source>Restoring the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>Restauration de la sauvegarde</translation>
     </message>
     <message>
         <source>Building indexes</source>
-        <translation type="unfinished"></translation>
+        <translation>Création des index</translation>
     </message>
     <message>
         <source>Running the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécution des migrations</translation>
     </message>
     <message>
         <source>Undoing the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Annulation des migrations</translation>
     </message>
     <message>
         <source>Removing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Suppression de la copie</translation>
     </message>
     <message>
         <source>The trial was stopped, and its copy was removed.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’essai a été arrêté et sa copie supprimée.</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox. Install the package bubblewrap.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un essai ne s’exécute que dans un bac à sable. Installez le paquet bubblewrap.</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox, and none could be made ({value}). Allow user namespaces for bubblewrap, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un essai ne s’exécute que dans un bac à sable, qui n’a pas pu être créé ({value}). Autorisez les espaces de noms utilisateur pour bubblewrap, ou utilisez un autre ordinateur.</translation>
     </message>
     <message>
         <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un essai nécessite les programmes serveur de PostgreSQL. Installez le paquet postgresql ; son service peut rester arrêté.</translation>
     </message>
     <message>
         <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
-        <translation type="unfinished"></translation>
+        <translation>Il n’y a pas d’initdb dans {value}. Indiquez le dossier des programmes serveur de PostgreSQL.</translation>
     </message>
     <message>
         <source>The backup was made with PostgreSQL {value}, which is newer than the one here. Install the package postgresql-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La sauvegarde a été faite avec PostgreSQL {value}, plus récent que celui installé ici. Installez le paquet postgresql-{value}.</translation>
     </message>
     <message>
         <source>This release needs PostgreSQL {value} or later, on your database server too. To try it, install that here and name it with rollcall trial --postgres.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cette version nécessite PostgreSQL {value} ou plus récent, y compris sur votre serveur de base de données. Pour l’essayer, installez-le ici et indiquez-le avec rollcall trial --postgres.</translation>
     </message>
     <message>
         <source>The database needs PostgreSQL&apos;s extension {value}. Install it on this computer too.</source>
-        <translation type="unfinished"></translation>
+        <translation>La base de données nécessite l’extension PostgreSQL {value}. Installez-la aussi sur cet ordinateur.</translation>
     </message>
     <message>
         <source>The backup is compressed. To read it, install the package {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La sauvegarde est compressée. Pour la lire, installez le paquet {value}.</translation>
     </message>
     <message>
         <source>This is a MySQL dump, and a trial needs PostgreSQL. Move to PostgreSQL first, or try the upgrade on a staging server.</source>
-        <translation type="unfinished"></translation>
+        <translation>C’est un dump MySQL, or un essai nécessite PostgreSQL. Passez d’abord à PostgreSQL, ou essayez la mise à niveau en préproduction.</translation>
     </message>
     <message>
         <source>This backup holds a whole server. Dump only Mattermost&apos;s database, with pg_dump.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cette sauvegarde contient un serveur entier. Sauvegardez uniquement la base de Mattermost, avec pg_dump.</translation>
     </message>
     <message>
         <source>The backup is not a file or folder that pg_dump wrote. If it is encrypted or inside an archive, unpack it first.</source>
-        <translation type="unfinished"></translation>
+        <translation>La sauvegarde n’est ni un fichier ni un dossier de pg_dump. Si elle est chiffrée ou archivée, extrayez-la d’abord.</translation>
     </message>
     <message>
         <source>The backup can be restored, but holds no data of Mattermost 6.4 or later. Check which database was dumped.</source>
-        <translation type="unfinished"></translation>
+        <translation>La sauvegarde peut être restaurée, mais ne contient pas de données de Mattermost 6.4 ou plus récent. Vérifiez quelle base a été sauvegardée.</translation>
     </message>
     <message>
         <source>The sandbox may not read the backup or the release, not even for root. Run the trial as the files&apos; owner.</source>
-        <translation type="unfinished"></translation>
+        <translation>Le bac à sable ne peut pas lire la sauvegarde ou la version, même pour root. Lancez l’essai en tant que propriétaire des fichiers.</translation>
     </message>
     <message>
         <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>La version ne contient pas de bin/mattermost lisible ({value}). Indiquez l’archive de l’éditeur ou son dossier extrait.</translation>
     </message>
     <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>La version est compilée pour une autre architecture. Pour l’essai, téléchargez celle pour linux-{value}.</translation>
     </message>
     <message>
         <source>The release&apos;s program did not run as expected ({value}). A trial needs Mattermost 6.5 or later, and a folder in which programs may run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Le programme de la version ne s’est pas exécuté comme prévu ({value}). Un essai nécessite Mattermost 6.5 ou plus récent, et un dossier où l’exécution est permise.</translation>
     </message>
     <message>
         <source>The copy would leave less than 1 GB free in {value}. Choose a folder on a larger disk, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copie laisserait moins de 1 Go libre dans {value}. Choisissez un dossier sur un disque plus grand, ou un autre ordinateur.</translation>
     </message>
     <message>
         <source>A program of the trial was killed, perhaps for lack of memory. Try again, or use a larger computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un programme de l’essai a été tué, peut-être par manque de mémoire. Réessayez, ou utilisez un ordinateur plus puissant.</translation>
     </message>
     <message>
         <source>PostgreSQL on this computer could not run the trial: {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>Le PostgreSQL de cet ordinateur n’a pas pu exécuter l’essai : {value}</translation>
     </message>
     <message>
         <source>{version} (rolled back)</source>
@@ -17481,7 +17481,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Unknown: it failed</source>
-        <translation type="unfinished"></translation>
+        <translation>Inconnu : elle a échoué</translation>
     </message>
 </context>
 <context>
@@ -24455,71 +24455,71 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <name>rollcall::TrialDialog</name>
     <message>
         <source>Try on a Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Essayer sur une copie</translation>
     </message>
     <message>
         <source>Try %1 on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>Essayer %1 sur une copie de votre base de données</translation>
     </message>
     <message>
         <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall restaure une sauvegarde sur cet ordinateur, exécute les migrations de la version, puis les annule. Sans réseau, la copie ne peut pas atteindre vos serveurs ; elle est ensuite supprimée.</translation>
     </message>
     <message>
         <source>&amp;Backup:</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Sauvegarde :</translation>
     </message>
     <message>
         <source>A file or folder written by pg_dump</source>
-        <translation type="unfinished"></translation>
+        <translation>Un fichier ou un dossier de pg_dump</translation>
     </message>
     <message>
         <source>&amp;Release:</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Version :</translation>
     </message>
     <message>
         <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation type="unfinished"></translation>
+        <translation>L’archive %1 de l’éditeur, ou son dossier</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Créer la copie dans :</translation>
     </message>
     <message>
         <source>Progress of the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Progression de l’essai</translation>
     </message>
     <message>
         <source>&amp;Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Ouvrir un résultat…</translation>
     </message>
     <message>
         <source>From rollcall trial on a larger computer</source>
-        <translation type="unfinished"></translation>
+        <translation>De rollcall trial sur un ordinateur plus puissant</translation>
     </message>
     <message>
         <source>&amp;Start Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Lancer l’essai</translation>
     </message>
     <message>
         <source>Browse…</source>
-        <translation type="unfinished"></translation>
+        <translation>Parcourir…</translation>
     </message>
     <message>
         <source>Stop the trial?</source>
-        <translation type="unfinished"></translation>
+        <translation>Arrêter l’essai ?</translation>
     </message>
     <message>
         <source>The copy is removed, and there is no result.</source>
-        <translation type="unfinished"></translation>
+        <translation>La copie sera supprimée, sans résultat.</translation>
     </message>
     <message>
         <source>&amp;Stop Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Arrêter l’essai</translation>
     </message>
     <message>
         <source>&amp;Keep Running</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Continuer</translation>
     </message>
 </context>
 <context>

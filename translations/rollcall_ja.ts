@@ -17048,191 +17048,191 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>The backup {name} of {date} cannot be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>{date} のバックアップ {name} は復元できません。</translation>
     </message>
     <message>
         <source>The backup {name} of {date} can be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>{date} のバックアップ {name} は復元できます。</translation>
     </message>
     <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{size} GB、投稿は約 {posts} 件、所要時間は {time} です。</translation>
     </message>
     <message>
         <source>The migrations failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーションに失敗しました。</translation>
     </message>
     <message>
         <source>Migration {name} failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーション {name} に失敗しました。</translation>
     </message>
     <message>
         <source>This release has no migrations that the backup lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>このリリースには、バックアップに未適用のマイグレーションはありません。</translation>
     </message>
     <message>
         <source>The migrations ran in {time}, and undoing them gave back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーションは {time} で完了し、取り消すと元のスキーマに戻りました。</translation>
     </message>
     <message>
         <source>The migrations ran in {time}.</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーションは {time} で完了しました。</translation>
     </message>
     <message>
         <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
-        <translation type="unfinished"></translation>
+        <translation>取り消しは試していません。8.0 より前のリリースにはそのコマンドがありません。</translation>
     </message>
     <message>
         <source>Undoing them failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>取り消しに失敗しました。</translation>
     </message>
     <message>
         <source>Undoing them did not give back the same schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>取り消しても元のスキーマには戻りませんでした。</translation>
     </message>
     <message>
         <source>What differs: {names}.</source>
-        <translation type="unfinished"></translation>
+        <translation>相違点: {names}。</translation>
     </message>
     <message>
         <source>{number} others</source>
-        <translation type="unfinished"></translation>
+        <translation>その他 {number} 件</translation>
     </message>
     <message>
         <source>Reading and writing {reads}; writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>{reads} の読み書き、{writes} への書き込み</translation>
     </message>
     <message>
         <source>No table lock seen</source>
-        <translation type="unfinished"></translation>
+        <translation>テーブルロックは検出されず</translation>
     </message>
     <message>
         <source>No table</source>
-        <translation type="unfinished"></translation>
+        <translation>対象テーブルなし</translation>
     </message>
     <message>
         <source>Reading and writing {reads}</source>
-        <translation type="unfinished"></translation>
+        <translation>{reads} の読み書き</translation>
     </message>
     <message>
         <source>Writing {writes}</source>
-        <translation type="unfinished"></translation>
+        <translation>{writes} への書き込み</translation>
     </message>
     <message>
         <source>The copy ran on PostgreSQL {here}, but the backup comes from {there}.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーは PostgreSQL {here} で実行しましたが、バックアップは {there} のものです。</translation>
     </message>
     <message>
         <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーの環境にはロケール {locale} がなかったため、実際のサーバーではインデックスの作成にさらに時間がかかる場合があります。</translation>
     </message>
     <message>
         <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
-        <translation type="unfinished"></translation>
+        <translation>実際のデータベースサーバーでは速度が異なる場合があり、マイグレーションは未完了のトランザクションも待ちます。プラグイン、データベースの権限、サーバーの起動は試していません。</translation>
     </message>
     <message>
         <source>Preparing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーを準備中</translation>
     </message>
     <message>
         <source>Restoring the backup</source>
-        <translation type="unfinished"></translation>
+        <translation>バックアップを復元中</translation>
     </message>
     <message>
         <source>Building indexes</source>
-        <translation type="unfinished"></translation>
+        <translation>インデックスを作成中</translation>
     </message>
     <message>
         <source>Running the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーションを実行中</translation>
     </message>
     <message>
         <source>Undoing the migrations</source>
-        <translation type="unfinished"></translation>
+        <translation>マイグレーションを取り消し中</translation>
     </message>
     <message>
         <source>Removing the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーを削除中</translation>
     </message>
     <message>
         <source>The trial was stopped, and its copy was removed.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行を中止し、コピーを削除しました。</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox. Install the package bubblewrap.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行にはサンドボックスが必要です。bubblewrap パッケージをインストールしてください。</translation>
     </message>
     <message>
         <source>A trial only runs in a sandbox, and none could be made ({value}). Allow user namespaces for bubblewrap, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行に必要なサンドボックスを作成できませんでした ({value})。bubblewrap にユーザー名前空間を許可するか、別のコンピューターを使用してください。</translation>
     </message>
     <message>
         <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行には PostgreSQL のサーバープログラムが必要です。postgresql パッケージをインストールしてください。サービスの起動は不要です。</translation>
     </message>
     <message>
         <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
-        <translation type="unfinished"></translation>
+        <translation>{value} に initdb がありません。PostgreSQL のサーバープログラムのフォルダーを指定してください。</translation>
     </message>
     <message>
         <source>The backup was made with PostgreSQL {value}, which is newer than the one here. Install the package postgresql-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>バックアップは、この環境より新しい PostgreSQL {value} で作成されています。postgresql-{value} パッケージをインストールしてください。</translation>
     </message>
     <message>
         <source>This release needs PostgreSQL {value} or later, on your database server too. To try it, install that here and name it with rollcall trial --postgres.</source>
-        <translation type="unfinished"></translation>
+        <translation>このリリースには、データベースサーバーも含めて PostgreSQL {value} 以降が必要です。試すには、この環境にインストールして rollcall trial --postgres で指定してください。</translation>
     </message>
     <message>
         <source>The database needs PostgreSQL&apos;s extension {value}. Install it on this computer too.</source>
-        <translation type="unfinished"></translation>
+        <translation>データベースには PostgreSQL の拡張機能 {value} が必要です。このコンピューターにもインストールしてください。</translation>
     </message>
     <message>
         <source>The backup is compressed. To read it, install the package {value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>バックアップは圧縮されています。読み込むには {value} パッケージをインストールしてください。</translation>
     </message>
     <message>
         <source>This is a MySQL dump, and a trial needs PostgreSQL. Move to PostgreSQL first, or try the upgrade on a staging server.</source>
-        <translation type="unfinished"></translation>
+        <translation>これは MySQL のダンプですが、試行には PostgreSQL が必要です。先に PostgreSQL へ移行するか、ステージングサーバーでアップグレードを試してください。</translation>
     </message>
     <message>
         <source>This backup holds a whole server. Dump only Mattermost&apos;s database, with pg_dump.</source>
-        <translation type="unfinished"></translation>
+        <translation>これはサーバー全体のバックアップです。pg_dump で Mattermost のデータベースだけをダンプしてください。</translation>
     </message>
     <message>
         <source>The backup is not a file or folder that pg_dump wrote. If it is encrypted or inside an archive, unpack it first.</source>
-        <translation type="unfinished"></translation>
+        <translation>バックアップは pg_dump が出力したファイルやフォルダーではありません。暗号化またはアーカイブされている場合は、先に展開してください。</translation>
     </message>
     <message>
         <source>The backup can be restored, but holds no data of Mattermost 6.4 or later. Check which database was dumped.</source>
-        <translation type="unfinished"></translation>
+        <translation>バックアップは復元できますが、Mattermost 6.4 以降のデータが含まれていません。ダンプしたデータベースを確認してください。</translation>
     </message>
     <message>
         <source>The sandbox may not read the backup or the release, not even for root. Run the trial as the files&apos; owner.</source>
-        <translation type="unfinished"></translation>
+        <translation>root であっても、サンドボックスからバックアップまたはリリースを読み取れません。ファイルの所有者として実行してください。</translation>
     </message>
     <message>
         <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>リリースに読み取り可能な bin/mattermost がありません ({value})。ベンダーの tarball か、展開したフォルダーを指定してください。</translation>
     </message>
     <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
-        <translation type="unfinished"></translation>
+        <translation>このリリースは別のアーキテクチャ向けです。試行には linux-{value} 用をダウンロードしてください。</translation>
     </message>
     <message>
         <source>The release&apos;s program did not run as expected ({value}). A trial needs Mattermost 6.5 or later, and a folder in which programs may run.</source>
-        <translation type="unfinished"></translation>
+        <translation>リリースのプログラムが想定どおりに動作しませんでした ({value})。試行には Mattermost 6.5 以降と、プログラムを実行できるフォルダーが必要です。</translation>
     </message>
     <message>
         <source>The copy would leave less than 1 GB free in {value}. Choose a folder on a larger disk, or use another computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーを作成すると {value} の空き容量が 1 GB を下回ります。より大きなディスクのフォルダーを選ぶか、別のコンピューターを使用してください。</translation>
     </message>
     <message>
         <source>A program of the trial was killed, perhaps for lack of memory. Try again, or use a larger computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>試行中のプログラムが強制終了されました。メモリ不足の可能性があります。やり直すか、より性能の高いコンピューターを使用してください。</translation>
     </message>
     <message>
         <source>PostgreSQL on this computer could not run the trial: {value}</source>
-        <translation type="unfinished"></translation>
+        <translation>このコンピューターの PostgreSQL では試行を実行できませんでした: {value}</translation>
     </message>
     <message>
         <source>{version} (rolled back)</source>
@@ -17268,7 +17268,7 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>Unknown: it failed</source>
-        <translation type="unfinished"></translation>
+        <translation>失敗したため不明</translation>
     </message>
 </context>
 <context>
@@ -24221,71 +24221,71 @@ No output: nothing since the last boot points to memory.</source>
     <name>rollcall::TrialDialog</name>
     <message>
         <source>Try on a Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーで試す</translation>
     </message>
     <message>
         <source>Try %1 on a copy of your database</source>
-        <translation type="unfinished"></translation>
+        <translation>データベースのコピーで %1 を試す</translation>
     </message>
     <message>
         <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall はこのコンピューターにバックアップを復元し、リリースのマイグレーションを実行してから取り消します。コピーにはネットワークがないためサーバーには接続できず、終了後に削除されます。</translation>
     </message>
     <message>
         <source>&amp;Backup:</source>
-        <translation type="unfinished"></translation>
+        <translation>バックアップ(&amp;B):</translation>
     </message>
     <message>
         <source>A file or folder written by pg_dump</source>
-        <translation type="unfinished"></translation>
+        <translation>pg_dump が出力したファイルまたはフォルダー</translation>
     </message>
     <message>
         <source>&amp;Release:</source>
-        <translation type="unfinished"></translation>
+        <translation>リリース(&amp;R):</translation>
     </message>
     <message>
         <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 の tarball またはそのフォルダー</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーの作成先(&amp;M):</translation>
     </message>
     <message>
         <source>Progress of the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>試行の進捗</translation>
     </message>
     <message>
         <source>&amp;Open Result…</source>
-        <translation type="unfinished"></translation>
+        <translation>結果を開く(&amp;O)…</translation>
     </message>
     <message>
         <source>From rollcall trial on a larger computer</source>
-        <translation type="unfinished"></translation>
+        <translation>別のコンピューターで実行した rollcall trial の結果</translation>
     </message>
     <message>
         <source>&amp;Start Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>試行を開始(&amp;S)</translation>
     </message>
     <message>
         <source>Browse…</source>
-        <translation type="unfinished"></translation>
+        <translation>参照…</translation>
     </message>
     <message>
         <source>Stop the trial?</source>
-        <translation type="unfinished"></translation>
+        <translation>試行を中止しますか？</translation>
     </message>
     <message>
         <source>The copy is removed, and there is no result.</source>
-        <translation type="unfinished"></translation>
+        <translation>コピーは削除され、結果は残りません。</translation>
     </message>
     <message>
         <source>&amp;Stop Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>試行を中止(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Keep Running</source>
-        <translation type="unfinished"></translation>
+        <translation>続行(&amp;K)</translation>
     </message>
 </context>
 <context>
