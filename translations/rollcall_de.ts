@@ -17260,14 +17260,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Ein Upgrade ist halb fertig: {to} läuft auf {ahead}. Bringen Sie {nodes} auf {to}, um es abzuschließen.</translation>
     </message>
     <message>
-        <source>The backup {name} of {date} cannot be restored.</source>
-        <translation>Die Sicherung {name} vom {date} lässt sich nicht wiederherstellen.</translation>
-    </message>
-    <message>
-        <source>The backup {name} of {date} can be restored.</source>
-        <translation>Die Sicherung {name} vom {date} lässt sich wiederherstellen.</translation>
-    </message>
-    <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
         <translation>{size} GB mit etwa {posts} Beiträgen, in {time}.</translation>
     </message>
@@ -17482,6 +17474,22 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Unknown: it failed</source>
         <translation>Unbekannt, da fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, cannot be restored.</source>
+        <translation>Die Sicherung {name} (zuletzt geändert am {date}) lässt sich nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, can be restored.</source>
+        <translation>Die Sicherung {name} (zuletzt geändert am {date}) lässt sich wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Some tables, for {time} in all</source>
+        <translation>Einige Tabellen, insgesamt {time}</translation>
+    </message>
+    <message>
+        <source>The backup holds no posts. Check that it is complete.</source>
+        <translation>Die Sicherung enthält keine Beiträge. Prüfen Sie, ob sie vollständig ist.</translation>
     </message>
 </context>
 <context>

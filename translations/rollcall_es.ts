@@ -17260,14 +17260,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Hay una actualización a medias: {to} se ejecuta en {ahead}. Para terminarla, lleve {nodes} a {to}.</translation>
     </message>
     <message>
-        <source>The backup {name} of {date} cannot be restored.</source>
-        <translation>La copia de seguridad {name} del {date} no se puede restaurar.</translation>
-    </message>
-    <message>
-        <source>The backup {name} of {date} can be restored.</source>
-        <translation>La copia de seguridad {name} del {date} se puede restaurar.</translation>
-    </message>
-    <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
         <translation>{size} GB con unos {posts} mensajes, en {time}.</translation>
     </message>
@@ -17482,6 +17474,22 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Unknown: it failed</source>
         <translation>Se desconoce: falló</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, cannot be restored.</source>
+        <translation>La copia de seguridad {name}, modificada el {date}, no se puede restaurar.</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, can be restored.</source>
+        <translation>La copia de seguridad {name}, modificada el {date}, se puede restaurar.</translation>
+    </message>
+    <message>
+        <source>Some tables, for {time} in all</source>
+        <translation>Algunas tablas, {time} en total</translation>
+    </message>
+    <message>
+        <source>The backup holds no posts. Check that it is complete.</source>
+        <translation>La copia de seguridad no contiene mensajes. Compruebe que esté completa.</translation>
     </message>
 </context>
 <context>

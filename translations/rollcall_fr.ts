@@ -17260,14 +17260,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Une mise à niveau est inachevée&#xa0;: {to} tourne sur {ahead}. Pour la terminer, passez {nodes} à {to}.</translation>
     </message>
     <message>
-        <source>The backup {name} of {date} cannot be restored.</source>
-        <translation>La sauvegarde {name} du {date} ne peut pas être restaurée.</translation>
-    </message>
-    <message>
-        <source>The backup {name} of {date} can be restored.</source>
-        <translation>La sauvegarde {name} du {date} peut être restaurée.</translation>
-    </message>
-    <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
         <translation>{size} Go avec environ {posts} messages, en {time}.</translation>
     </message>
@@ -17293,7 +17285,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Undoing them was not tried: releases before 8.0 have no command for it.</source>
-        <translation>Leur annulation n’a pas été essayée : aucune commande ne le permet avant la 8.0.</translation>
+        <translation>Leur annulation n’a pas été essayée&#xa0;: aucune commande ne le permet avant la 8.0.</translation>
     </message>
     <message>
         <source>Undoing them failed.</source>
@@ -17305,7 +17297,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>What differs: {names}.</source>
-        <translation>Différences : {names}.</translation>
+        <translation>Différences&#xa0;: {names}.</translation>
     </message>
     <message>
         <source>{number} others</source>
@@ -17313,7 +17305,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Reading and writing {reads}; writing {writes}</source>
-        <translation>Lecture et écriture de {reads} ; écriture de {writes}</translation>
+        <translation>Lecture et écriture de {reads}&#xa0;; écriture de {writes}</translation>
     </message>
     <message>
         <source>No table lock seen</source>
@@ -17337,7 +17329,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>The locale {locale} was not installed for the copy, so your server may take longer to build indexes.</source>
-        <translation>La locale {locale} n’était pas installée pour la copie ; votre serveur peut donc mettre plus de temps à créer les index.</translation>
+        <translation>La locale {locale} n’était pas installée pour la copie&#xa0;; votre serveur peut donc mettre plus de temps à créer les index.</translation>
     </message>
     <message>
         <source>Your database server may be faster or slower, and a migration also waits for open transactions. Plugins, database privileges and the server&apos;s start were not tried.</source>
@@ -17381,7 +17373,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>A trial needs PostgreSQL&apos;s server programs. Install the package postgresql; its service need not run.</source>
-        <translation>Un essai nécessite les programmes serveur de PostgreSQL. Installez le paquet postgresql ; son service peut rester arrêté.</translation>
+        <translation>Un essai nécessite les programmes serveur de PostgreSQL. Installez le paquet postgresql&#xa0;; son service peut rester arrêté.</translation>
     </message>
     <message>
         <source>There is no initdb in {value}. Name the folder of PostgreSQL&apos;s server programs.</source>
@@ -17445,7 +17437,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>PostgreSQL on this computer could not run the trial: {value}</source>
-        <translation>Le PostgreSQL de cet ordinateur n’a pas pu exécuter l’essai : {value}</translation>
+        <translation>Le PostgreSQL de cet ordinateur n’a pas pu exécuter l’essai&#xa0;: {value}</translation>
     </message>
     <message>
         <source>{version} (rolled back)</source>
@@ -17481,7 +17473,23 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Unknown: it failed</source>
-        <translation>Inconnu : elle a échoué</translation>
+        <translation>Inconnu&#xa0;: elle a échoué</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, cannot be restored.</source>
+        <translation>La sauvegarde {name}, modifiée le {date}, ne peut pas être restaurée.</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, can be restored.</source>
+        <translation>La sauvegarde {name}, modifiée le {date}, peut être restaurée.</translation>
+    </message>
+    <message>
+        <source>Some tables, for {time} in all</source>
+        <translation>Certaines tables, {time} au total</translation>
+    </message>
+    <message>
+        <source>The backup holds no posts. Check that it is complete.</source>
+        <translation>La sauvegarde ne contient aucun message. Vérifiez qu’elle est complète.</translation>
     </message>
 </context>
 <context>
@@ -24463,11 +24471,11 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Rollcall restores a backup on this computer, runs the release&apos;s migrations and undoes them. The copy has no network, so it cannot reach your servers, and is removed afterwards.</source>
-        <translation>Rollcall restaure une sauvegarde sur cet ordinateur, exécute les migrations de la version, puis les annule. Sans réseau, la copie ne peut pas atteindre vos serveurs ; elle est ensuite supprimée.</translation>
+        <translation>Rollcall restaure une sauvegarde sur cet ordinateur, exécute les migrations de la version, puis les annule. Sans réseau, la copie ne peut pas atteindre vos serveurs&#xa0;; elle est ensuite supprimée.</translation>
     </message>
     <message>
         <source>&amp;Backup:</source>
-        <translation>&amp;Sauvegarde :</translation>
+        <translation>&amp;Sauvegarde&#xa0;:</translation>
     </message>
     <message>
         <source>A file or folder written by pg_dump</source>
@@ -24475,7 +24483,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>&amp;Release:</source>
-        <translation>&amp;Version :</translation>
+        <translation>&amp;Version&#xa0;:</translation>
     </message>
     <message>
         <source>The vendor&apos;s tarball of %1, or its folder</source>
@@ -24483,7 +24491,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
-        <translation>&amp;Créer la copie dans :</translation>
+        <translation>&amp;Créer la copie dans&#xa0;:</translation>
     </message>
     <message>
         <source>Progress of the trial</source>
@@ -24507,7 +24515,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Stop the trial?</source>
-        <translation>Arrêter l’essai ?</translation>
+        <translation>Arrêter l’essai&#xa0;?</translation>
     </message>
     <message>
         <source>The copy is removed, and there is no result.</source>

@@ -17047,14 +17047,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>アップグレードが途中です。{ahead}では {to} が動作しています。完了するには{nodes}を {to} に更新してください。</translation>
     </message>
     <message>
-        <source>The backup {name} of {date} cannot be restored.</source>
-        <translation>{date} のバックアップ {name} は復元できません。</translation>
-    </message>
-    <message>
-        <source>The backup {name} of {date} can be restored.</source>
-        <translation>{date} のバックアップ {name} は復元できます。</translation>
-    </message>
-    <message>
         <source>{size} GB with about {posts} posts, in {time}.</source>
         <translation>{size} GB、投稿は約 {posts} 件、所要時間は {time} です。</translation>
     </message>
@@ -17269,6 +17261,22 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Unknown: it failed</source>
         <translation>失敗したため不明</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, cannot be restored.</source>
+        <translation>{date} 更新のバックアップ {name} は復元できません。</translation>
+    </message>
+    <message>
+        <source>The backup {name}, last modified {date}, can be restored.</source>
+        <translation>{date} 更新のバックアップ {name} は復元できます。</translation>
+    </message>
+    <message>
+        <source>Some tables, for {time} in all</source>
+        <translation>一部のテーブル (合計 {time})</translation>
+    </message>
+    <message>
+        <source>The backup holds no posts. Check that it is complete.</source>
+        <translation>バックアップに投稿が含まれていません。完全なバックアップか確認してください。</translation>
     </message>
 </context>
 <context>

@@ -79,6 +79,8 @@ void TrialCommand::show(const TrialProgress &progress)
 {
     if (m_invocation.isQuiet || (m_shown.isEmpty() && progress.stage == TrialProgress::Stage::Removing))
         return;
+    if (m_shown.isEmpty() && m_wish.output.isEmpty() && !m_invocation.isJson)
+        m_terminal.errors.write(u"Without -o RESULT.json, the result is not saved for a plan.\n"_s);
     // A terminal gets one line that changes; a log gets a line for each stage and each tenth of the backup.
     const bool isLive = m_terminal.errors.hasColour();
     const int percent = isLive ? progress.percent : progress.percent / 10 * 10;

@@ -43,7 +43,8 @@ TrialResult::Verdict TrialResult::verdict() const
     if (!restored || !failure.isEmpty() || !std::ranges::all_of(migrations, &Migration::ok))
         return Verdict::Failed;
     const bool hasWayBack = migrations.empty() || reversible.value_or(false);
-    return hasWayBack && !hasOtherPostgres() && missingLocale.isEmpty() ? Verdict::Passed : Verdict::Warned;
+    return hasWayBack && posts > 0 && !hasOtherPostgres() && missingLocale.isEmpty() ? Verdict::Passed
+                                                                                     : Verdict::Warned;
 }
 
 double TrialResult::migrationSeconds() const

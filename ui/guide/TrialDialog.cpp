@@ -77,17 +77,22 @@ TrialDialog::TrialDialog(const Theme &theme, const QString &version, QWidget *pa
 
 QLineEdit *TrialDialog::addPath(QFormLayout &form, const QString &label, const QString &name, bool isFolder)
 {
-    auto *path = new QLineEdit(m_fields);
+    static QHash<QString, QString> entered; // for the next attempt
+    auto *path = new QLineEdit(entered.value(name), m_fields);
     path->setObjectName(name);
     auto *browse = new QPushButton(tr("Browse…"), m_fields);
     browse->setAutoDefault(false);
     browse->setAccessibleDescription(QString(label).remove(u'&'));
     auto *row = new QHBoxLayout;
+    row->setSpacing(form.verticalSpacing());
     row->addWidget(path, 1);
     row->addWidget(browse);
     form.addRow(label, row);
     qobject_cast<QLabel *>(form.labelForField(row))->setBuddy(path);
-    connect(path, &QLineEdit::textChanged, this, &TrialDialog::showState);
+    connect(path, &QLineEdit::textChanged, this, [this, name](const QString &text) {
+        entered[name] = text;
+        showState();
+    });
     connect(browse, &QPushButton::clicked, this,
             [this, path, isFolder] { choose(isFolder, std::bind_front(&QLineEdit::setText, path)); });
     return path;

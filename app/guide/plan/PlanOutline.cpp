@@ -161,7 +161,7 @@ private:
         m_made.trial = {u"trial"_s, say(QT_TRANSLATE_NOOP("Wording", "Not tried on a copy"))};
         for (const Kind kind : {Kind::TrialOfOtherRelease, Kind::TrialOfOtherSchema, Kind::TrialUnmatched}) {
             if (const PlanReason *reason = findReason(plan, kind))
-                m_made.trial.lines.push_back({once(say(*reason)), {}, Tone::Warning});
+                m_made.trial.lines.push_back({once(say(*reason)), {reason->values.value(u"found"_s)}, Tone::Warning});
         }
         if (prepared.canBeTried && !m_made.answers.empty())
             m_made.trial.lines.push_back({say(QT_TRANSLATE_NOOP(

@@ -12,6 +12,7 @@
 #include "guide/plan/Disruption.h"
 #include "guide/plan/Failover.h"
 #include "guide/plan/PlanTrial.h"
+#include "guide/plan/TrialWording.h"
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/FirstStart.h"
 #include "health/state/Balancer.h"
@@ -230,13 +231,27 @@ void remarkOnHalfDone(Preparation &made, const ClusterState &state, const PlanIn
          {{u"to"_s, newest->toString()}, {u"ahead"_s, phrases.list(ahead, 3)}, {u"nodes"_s, phrases.list(behind, 3)}}});
 }
 
+/// A trial that does not count may still have found something, such as a migration that the next patch has too.
+void quoteUnusedTrial(Plan &plan, const TrialResult &trial, const Wording &wording)
+{
+    const auto unused = std::ranges::find(plan.reasons, u"plan.trial_unused"_s, &PlanReason::code);
+    if (unused == plan.reasons.end())
+        return;
+    QStringList found;
+    for (const PlanOutline::Line &line : trialLines(trial, wording))
+        found << line.text << (line.tone == PlanOutline::Tone::Good ? QStringList() : line.details);
+    unused->values.insert(u"found"_s, found.join(u' '));
+}
+
 /// What the site's present and past say about this upgrade.
 void addCircumstances(Plan &plan, const ClusterState &state, const GuideRequest &request, const Wording &wording)
 {
     if (findReason(plan, PlanReason::Kind::NothingToDo))
         return;
-    if (request.trial)
+    if (request.trial) {
         weighTrial(plan, *request.trial, state);
+        quoteUnusedTrial(plan, *request.trial, wording);
+    }
     warnOfCriticalProblem(plan, state, wording);
     const auto last = std::ranges::find(request.rollbacks, plan.to.toString(), &PastRollback::version);
     if (last != request.rollbacks.end())

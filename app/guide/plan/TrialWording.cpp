@@ -30,11 +30,14 @@ PlanOutline::Line restoreLine(const TrialResult &trial, const Phrases &phrases)
 {
     const Arguments backup{{"name", trial.dump}, {"date", trial.dumpedAt.toLocalTime().date().toString(Qt::ISODate)}};
     if (!trial.restored)
-        return {phrases.say({QT_TRANSLATE_NOOP("Wording", "The backup {name} of {date} cannot be restored.")}, backup),
-                {trial.failure},
-                PlanOutline::Tone::Warning};
+        return {
+            phrases.say({QT_TRANSLATE_NOOP("Wording", "The backup {name}, last modified {date}, cannot be restored.")},
+                        backup),
+            {trial.failure},
+            PlanOutline::Tone::Warning};
     const double gigabytes = static_cast<double>(trial.databaseBytes) / 1e9;
-    return {phrases.say({QT_TRANSLATE_NOOP("Wording", "The backup {name} of {date} can be restored.")}, backup),
+    return {phrases.say({QT_TRANSLATE_NOOP("Wording", "The backup {name}, last modified {date}, can be restored.")},
+                        backup),
             {phrases.say({QT_TRANSLATE_NOOP("Wording", "{size} GB with about {posts} posts, in {time}.")},
                          {{"size", phrases.figure(gigabytes, gigabytes < 1 ? 2 : 1)},
                           {"posts", phrases.figure(static_cast<double>(trial.posts))},
@@ -88,10 +91,12 @@ std::vector<PlanOutline::Line> migrationLines(const TrialResult &trial, const Ph
 TrialRow trialRowOf(const std::vector<TriedMigration> &migrations, const Phrases &phrases)
 {
     TrialRow row;
+    double blocked = 0;
     QStringList reads;
     QStringList writes;
     for (const TriedMigration &migration : migrations) {
         row.seconds += migration.seconds;
+        blocked += migration.locks.empty() ? 0 : migration.seconds;
         for (const TrialResult::Lock &lock : migration.locks)
             (lock.blocksReads ? reads : writes) << lock.table;
     }
@@ -114,6 +119,11 @@ TrialRow trialRowOf(const std::vector<TriedMigration> &migrations, const Phrases
         blocks = writes.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Reading and writing {reads}")
                                   : QT_TRANSLATE_NOOP("Wording", "Writing {writes}");
     row.blocks = phrases.say({blocks}, {{"reads", phrases.list(reads, 3)}, {"writes", phrases.list(writes, 3)}});
+    if (row.isBlocking && blocked < row.seconds) {
+        row.blocks = phrases.say({QT_TRANSLATE_NOOP("Wording", "Some tables, for {time} in all")},
+                                 {{"time", trialTime(blocked, phrases)}});
+        row.isBlocking = blocked > row.seconds / 2;
+    }
     return row;
 }
 
@@ -125,6 +135,11 @@ std::vector<PlanOutline::Line> trialLines(const TrialResult &trial, const Wordin
     std::vector<PlanOutline::Line> lines{restoreLine(trial, phrases)};
     if (trial.restored)
         std::ranges::move(migrationLines(trial, phrases), std::back_inserter(lines));
+    if (trial.restored && trial.posts == 0)
+        lines.push_back(
+            {phrases.text({QT_TRANSLATE_NOOP("Wording", "The backup holds no posts. Check that it is complete.")}),
+             {},
+             PlanOutline::Tone::Warning});
     if (trial.hasOtherPostgres())
         lines.push_back(
             {phrases.say({QT_TRANSLATE_NOOP("Wording",
@@ -147,9 +162,10 @@ std::vector<TrialRow> trialRows(const TrialResult &trial, std::size_t most, cons
     const Phrases phrases(wording.language(), nullptr);
     std::vector<TriedMigration> shown = trial.migrations;
     if (shown.size() > most) {
+        const double longest = std::ranges::max(shown, {}, &TriedMigration::seconds).seconds;
         // A second in which users wait matters as much as ten in which they do not.
-        std::ranges::stable_sort(shown, std::greater(), [](const TriedMigration &each) {
-            return std::pair(!each.ok, each.seconds * (each.locks.empty() ? 1 : 10));
+        std::ranges::stable_sort(shown, std::greater(), [longest](const TriedMigration &each) {
+            return std::tuple(!each.ok, each.seconds >= longest, each.seconds * (each.locks.empty() ? 1 : 10));
         });
         shown.resize(std::max<std::size_t>(most, 1) - 1);
     }

@@ -107,9 +107,10 @@ class Results(Scene):
             self.assertIn(words, result['failure'])
 
     def test_a_copy_that_differs_from_the_server_warns(self):
-        dump = re.sub(rb'database version \d+\.\d+', b'database version 13.4', server.dump('site', '--create'))
+        dump = re.sub(rb'database version \d+\.\d+', b'database version 13.4',
+                      server.dump('site', '--create', '--exclude-table-data=posts'))
         self.assertRegex(self.ended(self.start(dump.replace(b'C.UTF-8', b'xx_XX.UTF-8')), 1),
-                         r'comes from 13\.4\.\nThe locale xx_XX')
+                         r'holds no posts.*\n.*comes from 13\.4\.\nThe locale xx_XX')
 
 
 class Refusals(Scene):

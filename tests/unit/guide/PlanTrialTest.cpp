@@ -3,6 +3,7 @@
 #include "RolloutBench.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
+#include "guide/plan/TrialWording.h"
 #include "support/SampleTrial.h"
 
 #include <gmock/gmock.h>
@@ -71,6 +72,25 @@ TEST_F(TriedPlans, NeedTheSameReleaseAndSchema)
         EXPECT_THAT(page(), testing::ContainsRegex("not used.*schema.*are guesses"));
         EXPECT_FALSE(made.plan.trial);
     }
+}
+
+TEST_F(TriedPlans, AFailureStaysInSightForAnotherPatch)
+{
+    trial = sampleTrial(true);
+    EXPECT_THAT(page(u"10.11.15"_s, u"11.7.12"_s), testing::ContainsRegex("not used.*195.*failed"));
+}
+
+TEST_F(TriedPlans, TheRowOfTheOthersBlocksOnlyAsLongAsTheyDo)
+{
+    trial.migrations = {{1, u"a"_s, 5, true, {{u"posts"_s}}},
+                        {2, u"b"_s, 2, true, {{u"users"_s}}},
+                        {3, u"c"_s, 9, true},
+                        {4, u"d"_s, 8, true}};
+    const std::vector<TrialRow> rows = trialRows(trial, 3);
+    ASSERT_EQ(rows.size(), 3U);
+    EXPECT_EQ(rows[1].name, u"3 c"_s);
+    EXPECT_EQ(rows[2].blocks, u"Some tables, for 2 s in all"_s);
+    EXPECT_FALSE(rows[2].isBlocking);
 }
 
 TEST_F(TriedPlans, AFailureBlocksUnlessItIsOfAnotherSchema)
