@@ -135,7 +135,8 @@ protected:
         if (form.isConfigInDatabase)
             draft.setConfigInDatabase(true);
 
-        FrontEndAnswer answer{{}, draft.blockers().empty() ? draft.objection() : draft.blockers().front().text};
+        FrontEndAnswer answer{
+            {}, draft.outline().blockers.empty() ? draft.objection() : draft.outline().blockers.front().text};
         if (!answer.refusal.isEmpty())
             return answer;
         for (const ProcedureStep &step : draft.steps()->steps) {

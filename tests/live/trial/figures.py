@@ -62,8 +62,9 @@ def main():
         large = given or [folder / 'large', stand_in]
         runs = [(by_hand(folder, *large), *trial(folder, *large)) for _ in range(3)]
         hand, seconds, memory = map(statistics.median, zip(*runs))
+        _, least = trial(folder, folder / 'small', stand_in)
         figures = [('seconds, against the commands by hand', seconds, hand, 1.2),
-                   ('megabytes, against a dump of 500 posts', memory, trial(folder, folder / 'small', stand_in)[1], 1.1)]
+                   ('megabytes, against a dump of 500 posts', memory, least, 1.1)]
     for name, own, other, bound in figures:
         verdict = 'ok' if own <= bound * other else 'MISSED'
         print(f'trial: {name}: {own:.1f} / {other:.1f} = {own / other:.2f}, at most {bound}: {verdict}')

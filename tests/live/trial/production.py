@@ -54,7 +54,8 @@ class Postgres:
 
     def __enter__(self):
         run(*UNPRIVILEGED, BIN / 'initdb', '-D', self.folder, '-U', 'mmuser', '-A', 'trust', '--locale=C.UTF-8', '-N')
-        run(*UNPRIVILEGED, BIN / 'pg_ctl', 'start', '-D', self.folder, '-l', self.folder / 'log', '-o', f'-k {self.folder}')
+        run(*UNPRIVILEGED, BIN / 'pg_ctl', 'start', '-D', self.folder, '-l', self.folder / 'log',
+            '-o', f'-k {self.folder}')
         self.sql('postgres', 'CREATE ROLE monitor')
         return self
 

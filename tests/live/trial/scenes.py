@@ -57,7 +57,8 @@ class Results(Scene):
         self.release = self.folder / 'release.tar.gz'
         run('tar', '-czf', self.release, '-C', self.folder, 'mattermost')
         text = self.ended(self.start(None, '-o', self.folder / 'result.json'), 0)
-        self.assertRegex(text, r'142 add_flags .* Reading and writing channels; writing posts\n143 index_posts .* No table')
+        self.assertRegex(text,
+                         r'142 add_flags .* Reading and writing channels; writing posts\n143 index_posts .* No table')
         result = json.loads((self.folder / 'result.json').read_text())
         self.assertEqual([result[key] for key in ('release', 'restored', 'posts', 'from', 'reversible')],
                          ['11.7.13', True, 500, {'version': 141, 'name': 'last_before'}, True])
@@ -68,9 +69,11 @@ class Results(Scene):
 
     def test_a_lock_outside_the_last_transaction_is_sampled(self):
         result = self.trial(0, changes="""down[143]='SELECT 1'; up[143]='BEGIN; LOCK posts; DO $$ BEGIN
-            WHILE (SELECT count(DISTINCT name) FROM rollcall.held WHERE reads) < 2 LOOP PERFORM pg_sleep(0.05); END LOOP;
+            WHILE (SELECT count(DISTINCT name) FROM rollcall.held WHERE reads) < 2
+            LOOP PERFORM pg_sleep(0.05); END LOOP;
             END $$; COMMIT'""")
-        self.assertEqual([each['locks'] for each in result['migrations'][1:]], [[{'table': 'posts', 'blocks': 'reads'}], []])
+        self.assertEqual([each['locks'] for each in result['migrations'][1:]],
+                         [[{'table': 'posts', 'blocks': 'reads'}], []])
 
     def test_a_failure_names_the_migration_but_not_the_row(self):
         server.create('planted', then="""INSERT INTO channels VALUES (2, E'a" Confidential\\nConfidential')""")
@@ -82,7 +85,8 @@ class Results(Scene):
 
     def test_a_way_back_that_does_not_work(self):
         result = self.trial(1, changes='down[143]=')
-        self.assertEqual((result['reversible'], result['differences']), (False, ['migration index_posts', 'index by_time']))
+        self.assertEqual((result['reversible'], result['differences']),
+                         (False, ['migration index_posts', 'index by_time']))
         result = self.trial(1, changes="down[143]='DROP INDEX other'")
         self.assertEqual((result['reversible'], result['undoFailure']), (False, 'index "other" does not exist'))
         self.assertIsNone(self.trial(1, changes='version=7.8.0')['reversible'])
@@ -94,7 +98,7 @@ class Results(Scene):
                            'tar, xz': lzma.compress(server.dump('site', '-Ft', '-n', 'public')),
                            'plain, gzip, own schema': gzip.compress(server.dump('elsewhere', '--clean')),
                            'inserts': server.dump('site', '--create', '--clean', '--rows-per-insert=100'),
-                           'by PowerShell': server.dump('site').decode().replace('\n', '\r\n').encode('utf-16')}.items():
+                           'PowerShell': server.dump('site').decode().replace('\n', '\r\n').encode('utf-16')}.items():
             with self.subTest(name):
                 self.assertEqual(self.trial(0, dump)['posts'], 500)
 
