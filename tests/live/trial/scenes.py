@@ -61,7 +61,7 @@ class Results(Scene):
                          r'142 add_flags .* Reading and writing channels; writing posts\n143 index_posts .* No table')
         result = json.loads((self.folder / 'result.json').read_text())
         self.assertEqual([result[key] for key in ('release', 'restored', 'posts', 'from', 'reversible')],
-                         ['11.7.13', True, 500, {'version': 141, 'name': 'last_before'}, True])
+                         ['11.7.13', True, 500, {'version': 141, 'name': 'last_before', 'count': 2}, True])
         self.assertEqual([(each['name'], each['sampled'], each['locks']) for each in result['migrations']], [
             ('add_flags', False, [{'table': 'channels', 'blocks': 'reads'}, {'table': 'posts', 'blocks': 'writes'}]),
             ('index_posts', True, []), ('unique_names', False, [])])
