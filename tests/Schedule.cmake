@@ -18,7 +18,7 @@ set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(unit_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")
 # Long programs are divided among this many processes.
 set(live_commands_shards 4)
-set(live_faults_shards 3)
+set(live_faults_shards 4)
 set(live_guide_shards 2)
 set(live_board_shards 2)
 
@@ -127,7 +127,7 @@ rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_
 # turns with those that compute, so that no core is idle at the end.
 set(cost 1000)
 foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands unit_redaction models style
-             live_users live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
+             live_users live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 live_faults.3 live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
              live_trial live_alerts.team containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover
              hosts.silent-primary live_commands.0 live_gossip live_commands.2 live_guide.1 unit_longwatch
              hosts.wrong-yes hosts.last-node live_report)
