@@ -5,6 +5,7 @@
 # PROGRAM_PART: the tests that belong to another part than the rest of their program, as a GoogleTest filter.
 set(unit_guide_live "ProxyCommandsTest.*")
 set(window_live "LifetimeTest.EveryPage*:Seeds/RandomUse.*")
+set(live_users_live "RealServers.*")
 set(unit_cluster_root "*.AFileSystemThatNeverAnswers*")
 set(unit_secrets_root "*.AFileSystemThatNeverAnswers*")
 set(live_net_root "SshTunnelLiveTest.NobodyElse*")
@@ -19,6 +20,7 @@ set(unit_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")
 # Long programs are divided among this many processes.
 set(live_commands_shards 4)
 set(live_faults_shards 4)
+set(live_users_shards 3)
 set(live_guide_shards 2)
 set(live_board_shards 2)
 
@@ -74,6 +76,9 @@ foreach(program IN LISTS programs)
   endif()
 endforeach()
 
+# A replay computes in one go, and settle() takes a thread that is busy for a minute to hang.
+set_tests_properties(live_users.live PROPERTIES PROCESSORS 3)
+
 foreach(script style structure languages)
   rollcall_schedule(${script} quick ${here}/${script})
 endforeach()
@@ -127,10 +132,11 @@ rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_
 # turns with those that compute, so that no core is idle at the end.
 set(cost 1000)
 foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands unit_redaction models style
-             live_users live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 live_faults.3 live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
-             live_trial live_alerts.team containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover
-             hosts.silent-primary live_commands.0 live_gossip live_commands.2 live_guide.1 unit_longwatch
-             hosts.wrong-yes hosts.last-node live_report)
+             live_users.live live_faults.0 hosts.upgrade hosts.others-die live_faults.1 live_board.0 live_released
+             hosts.rollback live_users.0 live_faults.2 live_alerts.team live_board.1 live_faults.3 live_trial
+             live_users.1 live_commands.1 containers.upgrade live_guide.0 live_users.2 packages live_commands.3
+             live_alerts live_commands.0 hosts.failover window.live live_setup.root live_commands.2 hosts.silent-primary
+             unit_longwatch live_gossip live_bundle live_guide.1 hosts.wrong-yes hosts.last-node live_report)
   set_tests_properties(${name} PROPERTIES COST ${cost})
   math(EXPR cost "${cost} - 1")
 endforeach()

@@ -31,8 +31,8 @@ inline bool isAnotherThreadBusy()
 /// late their threads get a core. For timers, sockets and other processes, use waitFor().
 inline void settle()
 {
-    constexpr int MostRounds = 100;                         // a quick timer has something to do in each
-    const QDeadlineTimer deadline(std::chrono::minutes(5)); // only ends a hang: a replay may get a fraction of a core
+    constexpr int MostRounds = 100; // a quick timer has something to do in each
+    const QDeadlineTimer deadline(std::chrono::seconds(60));
     for (int round = 0, idle = 0; round < MostRounds && idle < 3; ++round) {
         while (isAnotherThreadBusy()) {
             if (deadline.hasExpired())
