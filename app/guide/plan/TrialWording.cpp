@@ -172,10 +172,12 @@ std::vector<TrialRow> trialRows(const TrialResult &trial, std::size_t most, cons
     std::vector<TrialRow> rows;
     std::vector<TriedMigration> others;
     for (const TriedMigration &migration : trial.migrations) {
-        if (std::ranges::find(shown, migration) == shown.end())
-            others.push_back(migration);
-        else
+        if (const auto found = std::ranges::find(shown, migration); found != shown.end()) {
+            shown.erase(found);
             rows.push_back(trialRowOf({migration}, phrases));
+        } else {
+            others.push_back(migration);
+        }
     }
     if (!others.empty())
         rows.push_back(trialRowOf(others, phrases));
