@@ -16,7 +16,7 @@ rollcall_room(document document DEPENDS rollcall_base)
 qt_add_resources(rollcall_document style PREFIX / FILES document/report.css)
 rollcall_room(secrets secrets DEPENDS rollcall_platform)
 if(ROLLCALL_FUZZ)
-  # No fuzz target reads a secret: that build needs neither the desktop's bus nor its keychain.
+  # No fuzz target needs the desktop's bus or its keychain.
   set_source_files_properties(secrets/KeychainStore.cpp PROPERTIES HEADER_FILE_ONLY ON)
 else()
   target_link_libraries(rollcall_secrets PRIVATE Qt6::DBus qt6keychain)

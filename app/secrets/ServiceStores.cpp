@@ -29,24 +29,6 @@ private:
     std::unique_ptr<SecretStore> m_files = makeFileStore();
 };
 
-/// By the rules of systemd.exec(5), so that a test fails where the service would: `export` is not understood.
-Secret assignedValue(const QByteArray &text, const QString &name)
-{
-    static const QRegularExpression assignment(
-        uR"re(^[ \t]*(\w+)[ \t]*=[ \t]*(?:'([^']*)'|"((?:\\.|[^"\\])*)"|((?:\\.|[^\n\\])*)))re"_s,
-        QRegularExpression::MultilineOption | QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression quotedEscape(uR"(\\\n|\\(["\\`$]))"_s);
-    static const QRegularExpression bareEscape(uR"(\\\n|\\(.))"_s);
-    QString value;
-    // The line break keeps a byte order mark, which hides the first variable from systemd.
-    for (const QRegularExpressionMatch &match : assignment.globalMatch(QString::fromUtf8(QByteArray('\n' + text)))) {
-        if (match.captured(1) == name)
-            value = match.captured(2) + match.captured(3).replace(quotedEscape, u"\\1"_s) +
-                    match.captured(4).trimmed().replace(bareEscape, u"\\1"_s);
-    }
-    return Secret(value.toUtf8());
-}
-
 class EnvironmentFileStore final : public SecretStore
 {
 public:
@@ -69,6 +51,23 @@ private:
 };
 
 } // namespace
+
+Secret assignedValue(const QByteArray &text, const QString &name)
+{
+    static const QRegularExpression assignment(
+        uR"re(^[ \t]*(\w+)[ \t]*=[ \t]*(?:'([^']*)'|"((?:\\.|[^"\\])*)"|((?:\\.|[^\n\\])*)))re"_s,
+        QRegularExpression::MultilineOption | QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression quotedEscape(uR"(\\\n|\\(["\\`$]))"_s);
+    static const QRegularExpression bareEscape(uR"(\\\n|\\(.))"_s);
+    QString value;
+    // The line break keeps a byte order mark, which hides the first variable from systemd.
+    for (const QRegularExpressionMatch &match : assignment.globalMatch(QString::fromUtf8(QByteArray('\n' + text)))) {
+        if (match.captured(1) == name)
+            value = match.captured(2) + match.captured(3).replace(quotedEscape, u"\\1"_s) +
+                    match.captured(4).trimmed().replace(bareEscape, u"\\1"_s);
+    }
+    return Secret(value.toUtf8());
+}
 
 QString nameOfCopy(const QString &kind, const QString &name)
 {

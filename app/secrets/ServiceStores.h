@@ -12,6 +12,9 @@ namespace rollcall {
 QString nameOfCopy(const QString &kind, const QString &name);
 /// Reads the copies of that kind in the folder.
 std::unique_ptr<SecretStore> makeCopyStore(const QString &folder, const QString &kind);
+/// The value that an EnvironmentFile gives a variable, or an empty one.
+/// By the rules of systemd.exec(5), so that a test fails where the service would: `export` is not understood.
+Secret assignedValue(const QByteArray &text, const QString &name);
 /// Like makeEnvironmentStore(). A variable that is not set is looked up in this EnvironmentFile of systemd.
 std::unique_ptr<SecretStore> makeEnvironmentFileStore(const QString &path);
 
