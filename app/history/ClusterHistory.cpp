@@ -427,16 +427,6 @@ void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
 
 void ClusterHistory::acknowledge(qint64 id, const Acknowledgement &acknowledgement)
 {
-    setAcknowledgement(id, acknowledgement);
-}
-
-void ClusterHistory::withdrawAcknowledgement(qint64 id)
-{
-    setAcknowledgement(id, std::nullopt);
-}
-
-void ClusterHistory::setAcknowledgement(qint64 id, const std::optional<Acknowledgement> &acknowledgement)
-{
     if (m_turn != Turn::Other || std::ranges::count(m_book->open(), id, &Incident::id) > 0)
         return apply(m_book->acknowledge(id, acknowledgement));
     // Only the writer sees this one. It learns of the edit from whoever listens.

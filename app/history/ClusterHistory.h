@@ -45,7 +45,6 @@ public:
     /// See IncidentStore::read().
     Job readIncidents(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done);
     void acknowledge(qint64 id, const Acknowledgement &acknowledgement);
-    void withdrawAcknowledgement(qint64 id);
     const std::vector<MaintenanceWindow> &maintenance() const;
     /// False until the open incidents and the maintenance windows have been read.
     bool isLoaded() const { return !m_loading.isRunning(); }
@@ -98,7 +97,6 @@ Q_SIGNALS:
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
     bool isFollowing() const;
-    void setAcknowledgement(qint64 id, const std::optional<Acknowledgement> &acknowledgement);
     void saveProgress();
     void forgetOld(qint64 now);
     void takeOver();
