@@ -283,15 +283,16 @@ static void ruleGoroutinesAbovePeers(const RuleInput &input, Findings &findings)
         if (counts.size() < 2)
             continue;
         const double each = goroutinesPerWebSocket(input, counts);
-        const auto withoutClients = figuresOf(
-            input, peers, [each](const TargetInput &target) { return goroutinesWithoutClientsOf(target, each); });
-        const bool areClientsKnown = withoutClients.size() == counts.size();
-        const std::vector<Figure> &compared = areClientsKnown ? withoutClients : counts;
+        // A node that has just started may not count WebSockets until its first client comes.
+        std::vector<Figure> compared = counts;
+        for (Figure &figure : compared)
+            figure.value = goroutinesWithoutClientsOf(input.target(figure.node), each).value_or(figure.value);
         const MedianOfOthers median = medianOfOthers(compared);
         const MedianOfOthers medianOfAll = medianOfOthers(counts);
         for (std::size_t i = 0; i < counts.size(); ++i) {
-            const double others = median.without(compared[i].value).value_or(0);
             const TargetInput &target = input.target(counts[i].node);
+            const bool areClientsKnown = goroutinesWithoutClientsOf(target, each).has_value();
+            const double others = (areClientsKnown ? median : medianOfAll).without(compared[i].value).value_or(0);
             const double explained = areClientsKnown ? 0 : dumpedOfWebSockets(target, counts[i].value);
             if (!(compared[i].value - explained > input.rules().peerFactor * others))
                 continue;

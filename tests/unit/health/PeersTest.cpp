@@ -353,6 +353,20 @@ TEST(Goroutines, ThoseOfWebSocketsDoNotCount)
     EXPECT_EQ(bench.findings(), lines());
 }
 
+TEST(Goroutines, ARestartedPeerThatCountsNoWebSocketsYetBlamesNobody)
+{
+    Bench bench(2);
+    bench.pingAll();
+    load(bench, 1, 985, 300);
+    bench.goroutines(2, 77);
+    EXPECT_EQ(bench.findings(), lines());
+    bench.goroutines(2, 985);
+    EXPECT_EQ(bench.findings(), lines()) << "it may have as many clients";
+    bench.goroutines(2, 77);
+    load(bench, 1, 1985, 300);
+    EXPECT_EQ(bench.findings(), lines("warning goroutines.above_peers app1"));
+}
+
 TEST(Goroutines, ALeakShowsBesideBusyPeers)
 {
     Bench bench(2);
