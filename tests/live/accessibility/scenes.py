@@ -168,6 +168,7 @@ class Scenes(unittest.TestCase):
         desk.press('space')
         desk.go_to('^10 s')
         self.say('Down', '1 Minute')
+        self.say('Tab', 'Nach neuen Releases suchen')
         self.say('Tab', 'Einzelheiten')
         desk.go_to('^Wahrscheinlich umkehrbar', 'Down')
         desk.hear('Once a password is entered')
@@ -231,6 +232,8 @@ class Scenes(unittest.TestCase):
         desk.go_to('node3', 'Down')
         desk.press('Return')
         desk.hear('notification.*node3, kritisch')
+        # Gossip may tell of it before the problem is confirmed.
+        wait_for(lambda: 'kritisch' in desk.window('frame').name, 'the problem in the title')
         self.enter('ctrl+h', 'demonstration.*node3')
         self.say('Home', 'node3, Kritisch')
         self.examine()
@@ -278,7 +281,7 @@ class Scenes(unittest.TestCase):
         self.say('space', 'frame')
         for row, field, note in [('Token', 'Token password', '127.0.0.2'), ('Datenbank', 'Server', 'pg_hba'),
                                  ('Hosts', 'Benutzer', 'sudo'), ('Alarme', 'URL password', 'Slack'),
-                                 ('Rekorder', 'Login', 'Clusterdatei')]:
+                                 ('Rekorder', 'Login', 'was kopiert wird')]:
             desk.go_to(f'^{row}.*[.] ', by='description')
             self.say('space', field + ' text')
             desk.hear('notification.*' + note)
