@@ -7,6 +7,7 @@
 #include "cluster/NodeAddress.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "cluster/TypedJson.h"
 
@@ -240,8 +241,10 @@ Node readNode(FaultList &faults, const JsonAt &at, const ClusterFile &file)
     object.readInto(&node);
     const QString product = node.product.isEmpty() ? file.product : node.product;
     assign(node.url, readUrlAt(object, "url"_L1, product));
-    if (!node.role.isEmpty() && !profileOf(product).hasRoles)
-        object.fault("role"_L1, FileText::tr("expected no role: only nodes of the product wso2-apim have one"));
+    if (!node.role.isEmpty() && !rolesOf(product).empty())
+        assign(node.role, object.word("role"_L1, roleWords(product)));
+    else if (!node.role.isEmpty() && !profileOf(product).isAnyServer)
+        object.fault("role"_L1, FileText::tr("expected no role: nodes of the product %1 have none").arg(product));
     assign(node.login, readLogin(object));
     assign(node.tls, readTls(object));
     if (node.tls)

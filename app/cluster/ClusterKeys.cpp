@@ -62,13 +62,6 @@ const QStringList &environmentWords()
     return words;
 }
 
-const QStringList &roleWords()
-{
-    static const QStringList words{u"gateway"_s, u"traffic-manager"_s, u"key-manager"_s, u"control-plane"_s,
-                                   u"all-in-one"_s};
-    return words;
-}
-
 const QStringList &installKindWords()
 {
     static const QStringList words{u"tarball"_s, u"package"_s, u"docker"_s, u"kubernetes"_s};

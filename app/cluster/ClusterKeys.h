@@ -42,7 +42,6 @@ QStringList requiredKeys(FileSection section);
 
 // The allowed values of these keys, in documented order.
 const QStringList &environmentWords();
-const QStringList &roleWords();
 const QStringList &architectureWords();
 const QStringList &configPlaceWords();
 const QStringList &installKindWords();

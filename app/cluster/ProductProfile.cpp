@@ -41,7 +41,7 @@ void readCapabilities(QStringList names, ProductProfile &profile)
     profile.hasOwnHeaders = names.removeOne(u"ownHeaders"_s);
     profile.logsDataSource = names.removeOne(u"logsDataSource"_s);
     profile.takesTokenAsCookie = names.removeOne(u"takesTokenAsCookie"_s);
-    profile.hasRoles = names.removeOne(u"roles"_s);
+    profile.mayLackDeepHealth = names.removeOne(u"optionalDeepHealth"_s);
     profile.isAnyServer = names.removeOne(u"anyServer"_s);
     if (!names.isEmpty())
         qFatal("%s has the unknown capability '%s'", qPrintable(profile.name), qPrintable(names.front()));

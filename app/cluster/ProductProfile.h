@@ -66,7 +66,7 @@ struct ProductProfile
     bool hasOwnHeaders = false;      ///< always recognised by its headers, and sends no `Server`
     bool logsDataSource = false;     ///< so commands that print its log have to filter it
     bool takesTokenAsCookie = false; ///< `MMAUTHTOKEN`
-    bool hasRoles = false;           ///< nodes may have a `role`
+    bool mayLackDeepHealth = false;  ///< not every installation has a check of its components
     bool isAnyServer = false;        ///< nothing is known of it but its URL
 
     bool lacksCredential(const TargetSettings &settings) const;

@@ -5,6 +5,7 @@
 #include "cluster/FileText.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/wording/Wording.h"
 #include "ui/models/JsonEditing.h"
 
@@ -77,7 +78,7 @@ std::function<bool(const ProductProfile &)> productTest(const QString &key)
         {u"login"_s, [](const ProductProfile &it) { return it.credential != Needs::Token; }},
         {u"portOffset"_s, [](const ProductProfile &it) { return it.portOffset.has_value(); }},
         {u"healthToken"_s, [](const ProductProfile &) { return false; }}, // deprecated by its vendor
-        {u"role"_s, &ProductProfile::hasRoles},
+        {u"role"_s, [](const ProductProfile &it) { return it.isAnyServer || !rolesOf(it.name).empty(); }},
         {u"canary"_s, &ProductProfile::hasClientConfig},
         {u"rules.deliverySlow"_s, &ProductProfile::hasClientConfig},
         {u"install.config"_s, &ProductProfile::hasSettingsAudit},

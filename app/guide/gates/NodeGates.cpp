@@ -260,7 +260,7 @@ NodeResult healthy(const Judging &judging, const TargetState &node)
     // Of a generic node nobody knows a question for its parts.
     const Known<HealthFact> *deep = judging.fresh(node, facts.deepHealth);
     const ProductProfile &profile = profileOf(node.settings.product);
-    if (!deep && (profile.isAnyServer || (profile.hasRoles && !facts.deepHealth)))
+    if (!deep && (profile.isAnyServer || (profile.mayLackDeepHealth && !facts.deepHealth)))
         deep = plain;
     if (!deep)
         return {Verdict::Unknown,

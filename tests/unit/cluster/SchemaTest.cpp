@@ -4,6 +4,7 @@
 #include "cluster/ClusterKeys.h"
 #include "cluster/FieldForms.h"
 
+#include "cluster/Roles.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
 
@@ -93,7 +94,11 @@ TEST(ClusterFileSchema, KnowsTheWordsThatTheReaderKnows)
 {
     EXPECT_EQ(words(definitions().value("product"_L1).toObject().value("enum"_L1)), ClusterFile::products());
     EXPECT_EQ(words(property(u"cluster"_s, u"environment"_s).value("enum"_L1)), environmentWords());
-    EXPECT_EQ(words(property(u"node"_s, u"role"_s).value("enum"_L1)), roleWords());
+    QStringList roles;
+    for (const QString &product : ClusterFile::products())
+        roles += roleWords(product);
+    roles.removeDuplicates();
+    EXPECT_EQ(words(property(u"node"_s, u"role"_s).value("examples"_L1)), roles);
     EXPECT_EQ(words(property(u"install"_s, u"kind"_s).value("enum"_L1)), installKindWords());
     EXPECT_EQ(words(property(u"probe"_s, u"kind"_s).value("enum"_L1)), probeKindWords());
     EXPECT_EQ(words(property(u"probe"_s, u"auth"_s).value("enum"_L1)), probeAuthWords());
