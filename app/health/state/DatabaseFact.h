@@ -139,6 +139,15 @@ struct JobFact
     bool operator==(const JobFact &) const = default;
 };
 
+/// Unfinished migrations of data that the product runs while it serves, by name.
+struct BackgroundMigrationsFact
+{
+    QStringList running;
+    QStringList stuck;       ///< failed or paused, so waiting does not help
+    bool isComplete = false; ///< false: there may be others
+    bool operator==(const BackgroundMigrationsFact &) const = default;
+};
+
 /// The statements that wait, directly or not, for one holder.
 struct Blockage
 {

@@ -373,7 +373,7 @@ struct InspectionFact
 using Fact = std::variant<HealthFact, IdentityFact, MembershipFact, MetricsFact, SettingsFact, ConfigFact, LicenseFact,
                           SchemaFact, PluginsFact, ClockFact, ComponentsFact, ExpectationFact, DeliveryFact,
                           WebsocketFact, GossipFact, HostnameFact, ProxyConnectionFact, SecretsFact, BalancerFact,
-                          LogFact, DatabaseFact, JobFact, WorkloadFact, InspectionFact>;
+                          LogFact, DatabaseFact, JobFact, WorkloadFact, InspectionFact, BackgroundMigrationsFact>;
 
 /// The meaning of one run of a probe. Immutable.
 struct Observation

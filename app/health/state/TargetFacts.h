@@ -122,6 +122,7 @@ struct TargetFacts
     Boxed<Known<BalancerFact>> balancer;
     Boxed<Known<DatabaseFact>> database;
     DatabaseTrail databaseTrail;
+    std::map<QString, Known<BackgroundMigrationsFact>> backgroundMigrations; ///< by probe id
     Boxed<Known<WorkloadFact>> workload;
     std::map<QString, Known<JobFact>> jobs; ///< by probe id
     QString software;                       ///< the last Observation::software

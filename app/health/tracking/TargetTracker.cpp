@@ -345,6 +345,8 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
             keep(facts.workload, *workload, observation, at, result.isRelevant);
         } else if (const auto *job = std::get_if<JobFact>(&fact)) {
             keepOf(facts.jobs, probe, *job, at, result.isRelevant);
+        } else if (const auto *migrations = std::get_if<BackgroundMigrationsFact>(&fact)) {
+            keepOf(facts.backgroundMigrations, probe, *migrations, at, result.isRelevant);
         } else if (const auto *balancer = std::get_if<BalancerFact>(&fact)) {
             keep(facts.balancer, *balancer, observation, at, result.isRelevant);
         } else if (const auto *plugins = std::get_if<PluginsFact>(&fact)) {
@@ -398,6 +400,7 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
         result.isNewList = true;
         result.isListRead = true;
     }
+    outdateOf(facts.backgroundMigrations, probe, isSaid[kindOf<BackgroundMigrationsFact>], result.isRelevant);
     outdateOf(facts.jobs, probe, isSaid[kindOf<JobFact>], result.isRelevant);
     outdateOf(facts.settings, probe, isSaid[kindOf<SettingsFact>], result.isRelevant);
     outdateOf(facts.components, probe, isSaid[kindOf<ComponentsFact>], result.isRelevant);

@@ -258,6 +258,16 @@ void each(JobFact &fact, Change &change)
 }
 
 template <class Change>
+void each(BackgroundMigrationsFact &fact, Change &change)
+{
+    auto &[running, stuck, isComplete] = fact;
+    for (QStringList *names : {&running, &stuck}) {
+        for (QString &name : *names)
+            change(name);
+    }
+}
+
+template <class Change>
 void each(LogFact &fact, Change &)
 {
     // LogTexts has hidden the secrets, in whole entries.
