@@ -80,7 +80,9 @@ ProductProfile readProfile(const QString &name, const QJsonObject &json)
                     .status = host[u"status"].toString(),
                     .logFolder = host[u"logFolder"].toString(),
                     .logs = host[u"logs"].toVariant().toStringList(),
-                    .folders = host[u"folders"].toVariant().toStringList()};
+                    .folders = host[u"folders"].toVariant().toStringList(),
+                    .bundleLogs = host[u"bundleLogs"].toObject(),
+                    .settings = host[u"settings"].toString()};
     for (const QJsonValue row : json[u"coverage"].toArray())
         profile.coverage.push_back({row[u"aspect"].toString(), row[u"probe"].toString(), needsIn(row)});
     profile.credential = needsIn(json[u"credential"]);

@@ -31,8 +31,10 @@ struct ProductProfile
         bool isLogInContainer = false; ///< the vendor's image writes it too
         QString status;                ///< a command that lists the product's own services, as root
         QString logFolder;
-        QStringList logs;         ///< of those services, as `SERVICE/FILE` in that folder
-        QStringList folders = {}; ///< outside its path, whose disks it needs
+        QStringList logs;            ///< of those services, as `SERVICE/FILE` in that folder
+        QStringList folders = {};    ///< outside its path, whose disks it needs
+        QJsonObject bundleLogs = {}; ///< more files in `logFolder`, by their name in a bundle; `*` picks the newest
+        QString settings = {};       ///< the path of its settings file; see SettingsFormat
     };
 
     QString name;

@@ -42,12 +42,16 @@ struct HostCommand
     QString shown = {};
     bool isOptional = false;      ///< having no output is normal
     bool isForAudit = false;      ///< the audit reads its output
+    bool isAddition = false;      ///< an agreement that lacks it is still complete
     qint64 mostBytes = 1'000'000; ///< of output; a host that sends more is cut off
     std::chrono::milliseconds timeout{30'000};
 };
 
 /// What a bundle or the audit may run on such a machine, in the order in which it runs.
 std::vector<HostCommand> hostCommands(const HostMachine &machine);
+/// The one among them that prints the product's settings file, secrets included. It also runs by itself.
+inline constexpr QLatin1StringView SettingsCommand{"settings"};
+inline constexpr qint64 MostSettingsBytes = 1'000'000;
 /// The short ends of its logs, which are also read without anybody asking. Their `shown` says so.
 std::vector<HostCommand> tailCommands(const HostMachine &machine);
 /// The one among them that reads farther back, for when the end of the journal is all stack dump.

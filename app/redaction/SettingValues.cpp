@@ -39,21 +39,6 @@ QString markOf(const QString &text, const Redaction &redaction)
     return QString::fromUtf8(redaction.mark(text.toUtf8()));
 }
 
-QString exportedUrl(const QString &text, const Redaction &redaction)
-{
-    static const QRegularExpression VendorsLink(
-        uR"(\Ahttps://((about|docs)\.)?mattermost\.com/[a-z/.-]*+(#[A-Za-z-]++)?\z)"_s);
-    if (text.contains(VendorsLink))
-        return text;
-    const QRegularExpressionMatch url = partsOfUrl(text);
-    if (!url.hasMatch())
-        return markOf(text, redaction);
-    QString exported = url.captured(Scheme);
-    if (url.capturedStart(Login) >= 0)
-        exported += markOf(url.captured(Login), redaction) + u'@';
-    return exported + url.captured(Host) + url.captured(Separator) + markOf(url.captured(Rest), redaction);
-}
-
 /// The text with marks for the groups of each match.
 QString withGroupsMarked(const QString &text, const QRegularExpression &pattern, const Redaction &redaction)
 {
@@ -98,6 +83,21 @@ QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Red
 }
 
 } // namespace
+
+QString exportedUrl(const QString &text, const Redaction &redaction)
+{
+    static const QRegularExpression VendorsLink(
+        uR"(\Ahttps://((about|docs)\.)?mattermost\.com/[a-z/.-]*+(#[A-Za-z-]++)?\z)"_s);
+    if (text.contains(VendorsLink))
+        return text;
+    const QRegularExpressionMatch url = partsOfUrl(text);
+    if (!url.hasMatch())
+        return markOf(text, redaction);
+    QString exported = url.captured(Scheme);
+    if (url.capturedStart(Login) >= 0)
+        exported += markOf(url.captured(Login), redaction) + u'@';
+    return exported + url.captured(Host) + url.captured(Separator) + markOf(url.captured(Rest), redaction);
+}
 
 QString exportedSetting(const QString &path, const QString &text, const Redaction &redaction)
 {

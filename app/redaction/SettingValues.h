@@ -17,6 +17,9 @@ class Redaction;
 /// stay.
 QString exportedSetting(const QString &path, const QString &text, const Redaction &redaction);
 
+/// A URL with marks for all but its scheme, host and port. Any other text is a mark.
+QString exportedUrl(const QString &text, const Redaction &redaction);
+
 /// The same for every text in a configuration. Adds the number of changed texts to `hidden`, unless that is null.
 QJsonValue exportedSettings(const QJsonValue &configuration, const Redaction &redaction, qint64 *hidden = nullptr);
 

@@ -7,6 +7,7 @@
 #include "bundle/findings/BundleLogs.h"
 #include "cluster/ClusterFile.h"
 #include "health/state/DatabaseFact.h"
+#include "health/state/FileSettings.h"
 #include "health/state/Finding.h"
 #include "stacks/StackDump.h"
 
@@ -32,6 +33,9 @@ struct NodeFacts
     int mostConnections = 0;  ///< 0: unlimited or unknown
     QStringList addresses;
     QString settingsPath; ///< the file that `settings` came from
+    FileSettings file;
+    QString product; ///< if a loose file shows it
+    QString role;    ///< nodes of one product and role are peers
 };
 
 /// The files of a bundle, or of a vendor's support packet, read for judging. Both differ only in where things are.
@@ -47,6 +51,7 @@ struct BundleFacts
     LogIndexPtr logs;                          ///< never null; each of its nodes is among `nodes`
     QStringList unread;                        ///< files that could not be read, each with the reason
     QStringList skipped;                       ///< the same for files of a kind that is not read
+    QStringList notes;                         ///< what was taken from settings files and scrapes
     std::set<QString> notLogs;                 ///< paths of dumps and configurations
     std::multimap<qint64, QString> accessLogs; ///< paths, by the time of their first request
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QDateTime>
+#include <QMap>
 #include <QStringList>
 #include <optional>
 #include <vector>
@@ -62,6 +63,8 @@ struct WorkloadFact
     std::optional<QStringList> jobLog; ///< the last lines of the operator's update job, while there is one
     std::optional<JobServer> jobServer;
     QStringList otherWorkloads; ///< run the same image repository, and may or may not use the same database
+    /// What the `readiness` and `liveness` probes ask: a path, `tcp`, `other` or `none`. Empty: unknown.
+    QMap<QString, QString> probes;
     bool operator==(const WorkloadFact &) const = default;
 };
 

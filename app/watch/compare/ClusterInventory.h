@@ -4,6 +4,7 @@
 
 #include "bundle/BundleFile.h"
 #include "health/state/ClusterState.h"
+#include "health/state/FileSettings.h"
 
 namespace rollcall {
 
@@ -12,16 +13,20 @@ struct NodeInventory
 {
     QString name;
     QString product;
+    QString role;
     QString hostname;
     QStringList addresses; ///< that its own settings may contain
     QString version;
     QString schema;
     QString configHash;
     std::optional<ConfigFact> config;
+    FileSettings file; ///< for products that do not report their configuration
     /// Single settings that are known besides `config`, and safe to show.
     QMap<QString, QString> reported;
     std::optional<QMap<QString, PluginState>> plugins; ///< by id
     QJsonObject licence;
+
+    bool hasSettings() const { return config || file.isRead; }
 };
 
 /// The nodes of one source, ready to be compared.

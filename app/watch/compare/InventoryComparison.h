@@ -28,7 +28,8 @@ struct InventoryComparison
         std::optional<Kind> kind; ///< absent: the whole node
         Reason reason;
         QStringList nodes;
-        QStringList keys; ///< empty: all of its kind
+        QStringList keys;       ///< empty: all of its kind
+        FileSettings file = {}; ///< without values; its gap() says more
     };
 
     std::vector<Difference> differences;
