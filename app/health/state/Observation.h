@@ -83,6 +83,7 @@ struct HealthFact
     QString message;          ///< the node's own message if no component has one; safe to display
     std::vector<Component> components;
     std::optional<QString> searchBackend;
+    QString release = {}; ///< a version with its update level, or what any service calls its version; for the guide
     bool operator==(const HealthFact &) const = default;
 };
 
