@@ -42,6 +42,7 @@ void readCapabilities(QStringList names, ProductProfile &profile)
     profile.logsDataSource = names.removeOne(u"logsDataSource"_s);
     profile.takesTokenAsCookie = names.removeOne(u"takesTokenAsCookie"_s);
     profile.mayLackDeepHealth = names.removeOne(u"optionalDeepHealth"_s);
+    profile.sharesThreads = names.removeOne(u"sharesThreads"_s);
     profile.isAnyServer = names.removeOne(u"anyServer"_s);
     if (!names.isEmpty())
         qFatal("%s has the unknown capability '%s'", qPrintable(profile.name), qPrintable(names.front()));
@@ -87,6 +88,8 @@ ProductProfile readProfile(const QString &name, const QJsonObject &json)
         profile.coverage.push_back({row[u"aspect"].toString(), row[u"probe"].toString(), needsIn(row)});
     profile.credential = needsIn(json[u"credential"]);
     profile.withoutCredential = json[u"credential"][u"without"].toString().toUtf8();
+    profile.blindSpot = json[u"blindSpot"][u"text"].toString().toUtf8();
+    profile.healthTimeouts = json[u"healthTimeouts"].toInt();
     profile.access = json[u"access"].toObject();
     readCapabilities(json[u"capabilities"].toVariant().toStringList(), profile);
     return profile;
@@ -123,6 +126,18 @@ const ProductProfile &profileOf(const QString &product)
         return postgres;
     const auto found = std::ranges::find(productProfiles(), product, &ProductProfile::name);
     return found == productProfiles().end() ? none : *found;
+}
+
+std::chrono::milliseconds timeForRound(const ClusterFile &file)
+{
+    const auto timeOf = [&file](std::chrono::milliseconds timeout, const QString &product) {
+        return std::max(2 * timeout + file.retryAfter, profileOf(product).healthTimeouts * timeout);
+    };
+    std::chrono::milliseconds longest = timeOf(file.timeout, file.product);
+    for (const Node &node : file.nodes)
+        longest = std::max(
+            longest, timeOf(node.timeout.value_or(file.timeout), node.product.isEmpty() ? file.product : node.product));
+    return longest;
 }
 
 } // namespace rollcall

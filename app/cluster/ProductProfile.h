@@ -57,6 +57,9 @@ struct ProductProfile
     Needs credential = Needs::Nothing;
     QByteArray withoutCredential; ///< what stays unknown; translated in the context `Wording`
     QJsonObject access;           ///< the texts of AccessHelp
+    QByteArray blindSpot;         ///< what only an access log shows; translated in the context `Wording`
+    /// If only its slow probe `health` tells whether it works: how many timeouts that may take.
+    int healthTimeouts = 0;
 
     bool hasGossip = false;          ///< its gossip port is asked by default
     bool hasMetrics = false;         ///< its metrics are read by default, and recognised in Prometheus
@@ -69,6 +72,7 @@ struct ProductProfile
     bool logsDataSource = false;     ///< so commands that print its log have to filter it
     bool takesTokenAsCookie = false; ///< `MMAUTHTOKEN`
     bool mayLackDeepHealth = false;  ///< not every installation has a check of its components
+    bool sharesThreads = false;      ///< its health check waits for a thread like any user
     bool isAnyServer = false;        ///< nothing is known of it but its URL
 
     bool lacksCredential(const TargetSettings &settings) const;
@@ -78,5 +82,7 @@ struct ProductProfile
 const std::vector<ProductProfile> &productProfiles();
 /// An empty profile if there is no such product.
 const ProductProfile &profileOf(const QString &product);
+/// How long the nodes may take to be judged once: two attempts, or the slowest health check.
+std::chrono::milliseconds timeForRound(const ClusterFile &file);
 
 } // namespace rollcall

@@ -4,6 +4,7 @@
 
 #include "cluster/BuiltInData.h"
 #include "cluster/ClusterFile.h"
+#include "cluster/ProductProfile.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -50,19 +51,47 @@ QStringList roleWords(const QString &product)
     return words;
 }
 
-const NodeRole &nodeRole(const TargetSettings &node)
+static const NodeRole &roleNamed(const QString &product, const QString &name)
 {
     static const NodeRole none{};
-    if (node.role.isEmpty())
+    if (name.isEmpty())
         return none;
-    const std::vector<NodeRole> &roles = rolesOf(node.product);
-    const auto found = std::ranges::find(roles, node.role, &NodeRole::name);
+    const std::vector<NodeRole> &roles = rolesOf(product);
+    const auto found = std::ranges::find(roles, name, &NodeRole::name);
     return found == roles.end() ? none : *found;
+}
+
+const NodeRole &nodeRole(const TargetSettings &node)
+{
+    return roleNamed(node.product, node.role);
+}
+
+const NodeRole &nodeRole(const ClusterFile &file, const Node &node)
+{
+    return roleNamed(node.product.isEmpty() ? file.product : node.product, node.role);
 }
 
 bool servesUsers(const TargetSettings &node)
 {
     return node.isNode() && nodeRole(node).servesUsers;
+}
+
+bool countsForUsers(const ClusterFile &file, TargetId target)
+{
+    if (!file.isNode(target))
+        return false;
+    const auto isOwn = [&file](const Node &each) { return each.product.isEmpty() || each.product == file.product; };
+    const Node &node = file.nodes[target.index()];
+    return nodeRole(file, node).servesUsers &&
+           (isOwn(node) || !profileOf(node.product).isAnyServer || std::ranges::none_of(file.nodes, isOwn));
+}
+
+std::size_t servingNodeCount(const ClusterFile &file)
+{
+    std::size_t count = 0;
+    for (TargetId id{0}; file.isNode(id); ++id.value)
+        count += countsForUsers(file, id) ? 1 : 0;
+    return count;
 }
 
 bool arePeers(const TargetSettings &a, const TargetSettings &b)

@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Ids.h"
+
 #include <QStringList>
 #include <vector>
 
 namespace rollcall {
 
+class ClusterFile;
+struct Node;
 struct TargetSettings;
 
 /// A row of `roles` in a product's profile. The defaults are those of a node without a role.
@@ -32,9 +36,14 @@ struct NodeRole
 const std::vector<NodeRole> &rolesOf(const QString &product);
 QStringList roleWords(const QString &product);
 const NodeRole &nodeRole(const TargetSettings &node);
+const NodeRole &nodeRole(const ClusterFile &file, const Node &node);
 
 /// Whether it is a node that the proxy sends users to.
 bool servesUsers(const TargetSettings &node);
+/// The same, but false for a generic node beside those of the cluster's own product.
+bool countsForUsers(const ClusterFile &file, TargetId target);
+/// How many count for users.
+std::size_t servingNodeCount(const ClusterFile &file);
 /// Whether they have the same product and role, so that they can be compared.
 bool arePeers(const TargetSettings &a, const TargetSettings &b);
 /// Whether one does the other's job while it is away.

@@ -5,6 +5,7 @@
 #include "alerts/ClusterAlerts.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/PipedClusterFile.h"
+#include "cluster/ProductProfile.h"
 #include "commands/Command.h"
 #include "commands/TrustQuestion.h"
 #include "health/wording/Wording.h"
@@ -130,11 +131,7 @@ QStringList CommandWatch::problems() const
 
 Milliseconds CommandWatch::longestRound() const
 {
-    const ClusterFile &file = m_watch->file();
-    Milliseconds timeout = file.timeout;
-    for (const Node &node : file.nodes)
-        timeout = std::max(timeout, node.timeout.value_or(0ms));
-    return 2 * timeout + file.retryAfter + 800ms;
+    return timeForRound(m_watch->file()) + 800ms;
 }
 
 TimePoint CommandWatch::startRound(std::function<void()> overdue)

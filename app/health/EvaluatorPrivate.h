@@ -86,7 +86,7 @@ struct Evaluator::Private
     std::vector<MemberView> gossipViews;
     std::vector<std::optional<Member>> rows; ///< copies: lists may be replaced before the next evaluate()
     std::vector<QString> rowHashes; ///< last known configuration hashes; a new one outdates the configuration read
-    std::vector<std::pair<QString, std::vector<TargetId>>> products;
+    std::vector<std::vector<TargetId>> peerGroups;
     RuleInput input;
 
     std::unordered_map<FindingKey, Lasting, FindingKeyHash> lasting;

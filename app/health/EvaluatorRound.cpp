@@ -7,6 +7,7 @@
 #include "health/tracking/DatabaseRechecks.h"
 #include "health/tracking/WorkInProgress.h"
 
+#include "cluster/Roles.h"
 #include "health/catalogue/Regression.h"
 #include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
@@ -40,11 +41,10 @@ Evaluator::Private::Private(ClusterFile theFile, Options theOptions)
     for (std::size_t i = 0; i < settings.size(); ++i) {
         if (!settings[i].isNode())
             continue;
-        const auto known = std::find_if(products.begin(), products.end(),
-                                        [&](const auto &entry) { return entry.first == settings[i].product; });
-        auto &members = known != products.end()
-                            ? known->second
-                            : products.emplace_back(settings[i].product, std::vector<TargetId>{}).second;
+        const auto known = std::ranges::find_if(peerGroups, [&](const std::vector<TargetId> &group) {
+            return arePeers(settings[group.front().index()], settings[i]);
+        });
+        auto &members = known != peerGroups.end() ? *known : peerGroups.emplace_back();
         members.push_back(TargetId{static_cast<int>(i)});
     }
     input.file = &file;
@@ -52,7 +52,7 @@ Evaluator::Private::Private(ClusterFile theFile, Options theOptions)
     input.proxyDistribution = &proxyDistribution;
     input.nodeOfId = [this](const QString &id) { return match.nodeOfId(id); };
     input.targets.resize(settings.size());
-    input.peers.resize(products.size());
+    input.peers.resize(peerGroups.size());
     for (std::size_t i = 0; i < settings.size(); ++i) {
         input.targets[i].id = TargetId{static_cast<int>(i)};
         input.targets[i].settings = &settings[i];
@@ -190,10 +190,10 @@ void Evaluator::Private::fillInput(TimePoint now, const QDateTime &utc)
         if (const auto &since = targets[i].facts.drainingSince; since && *since + LongestDrain >= now)
             reviewAt = std::min<TimePoint>(reviewAt, *since + LongestDrain + Milliseconds(1));
     }
-    for (std::size_t p = 0; p < products.size(); ++p) {
+    for (std::size_t p = 0; p < peerGroups.size(); ++p) {
         auto &peers = input.peers[p];
         peers.clear();
-        for (const TargetId id : products[p].second) {
+        for (const TargetId id : peerGroups[p]) {
             if (targets[id.index()].facts.reachability.isLive())
                 peers.push_back(id);
         }

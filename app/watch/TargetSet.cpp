@@ -52,14 +52,6 @@ const Secret *TargetSet::newSession(const ProbeSpec &spec)
     return &*known;
 }
 
-Milliseconds TargetSet::longestTimeout(Milliseconds least) const
-{
-    Milliseconds longest = least;
-    for (const WatchedTarget &target : m_targets)
-        longest = std::max(longest, target.settings.timeout);
-    return longest;
-}
-
 bool WatchedTarget::takesPartInCanary(const TargetFacts &facts, TimePoint now, bool isOneRound) const
 {
     if (now < limitedUntil)

@@ -54,7 +54,6 @@ public:
     }
     /// The token of the login that preceded a request, the first time that it is seen; otherwise null.
     const Secret *newSession(const ProbeSpec &spec);
-    Milliseconds longestTimeout(Milliseconds least) const;
     bool areAllAsked() const { return m_unasked == 0; }
 
     std::size_t size() const { return m_targets.size(); }

@@ -4,6 +4,7 @@
 
 #include "cluster/ExtraSettings.h"
 #include "cluster/Pods.h"
+#include "cluster/ProductProfile.h"
 #include "net/SystemProxy.h"
 #include "watch/FormerProbes.h"
 
@@ -64,7 +65,7 @@ void Watch::Private::start()
     m_snapshots.readOngoingWork();
     m_snapshots.publish(m_snapshots.builder().state(moment(), m_options.isOneRound));
     if (m_options.isOneRound) {
-        m_hardEnd = m_clock.now() + longestRound();
+        m_hardEnd = m_clock.now() + timeForRound(*m_file) + RoundMargin;
         m_endTimer->startAt(m_hardEnd);
     }
     readSecrets();
@@ -79,16 +80,11 @@ void Watch::Private::endFirstSweep()
     m_snapshots.refresh();
 }
 
-Milliseconds Watch::Private::longestRound() const
-{
-    return 2 * m_targets.longestTimeout(m_file->timeout) + m_file->retryAfter + RoundMargin;
-}
-
 void Watch::Private::readSecrets()
 {
     m_phase = Phase::ReadingSecrets;
     if (!m_options.isOneRound)
-        m_sweepTimer->startAt(m_clock.now() + longestRound());
+        m_sweepTimer->startAt(m_clock.now() + timeForRound(*m_file) + RoundMargin);
     m_secrets = std::make_unique<SecretGate>(m_file, m_options.agreements, m_stores, [this] { secretsProgressed(); });
     m_secrets->start();
     m_hasWaited = false;
@@ -328,7 +324,8 @@ void Watch::Private::followPods()
         m_secrets->goOnFrom(*former);
         m_pods->allow(m_secrets->agreedApiServer());
         if (change.isFirst)
-            (m_options.isOneRound ? m_endTimer : m_sweepTimer)->startAt(m_hardEnd = m_clock.now() + longestRound());
+            (m_options.isOneRound ? m_endTimer : m_sweepTimer)
+                ->startAt(m_hardEnd = m_clock.now() + timeForRound(*m_file) + RoundMargin);
         makeProbes(true);
         m_followUps->keepRefusals();
         m_snapshots.refresh();

@@ -90,7 +90,6 @@ private:
     void followPods();
     void startCanary();
     void connectPrometheus();
-    Milliseconds longestRound() const;
     void endFirstSweep();
 
     // Answers

@@ -24,6 +24,7 @@ public:
     const std::vector<TargetId> &nodes() const { return m_finding.targets; }
     /// The steps listed for the finding's product or its family, or else `others`.
     Steps byProduct(std::initializer_list<std::pair<const char *, Steps>> listed, Steps others) const;
+    const TargetSettings &node() const { return m_node; }
     bool isContainer() const { return m_node.install.kind == InstallSettings::Kind::Docker; }
     /// The finding names all nodes of this product, and there are several: they share the cause.
     bool isEveryone() const;
@@ -45,7 +46,7 @@ private:
     const Phrases &m_phrases;
     const Finding &m_finding;
     TargetSettings m_node; ///< the first node that the finding names, otherwise the first of the file
-    TargetSettings m_peer; ///< a node of the same product that the finding does not name; empty name: none
+    TargetSettings m_peer; ///< a peer that the finding does not name; empty name: none
 };
 
 } // namespace rollcall

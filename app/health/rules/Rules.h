@@ -43,7 +43,7 @@ struct RuleInput
 {
     const ClusterFile *file = nullptr;
     std::vector<TargetInput> targets; ///< indexed by TargetId
-    /// The live nodes of each product, in file order. Only nodes within a group are compared.
+    /// The live nodes of each product and role, in file order. Only nodes within a group are compared.
     std::vector<std::vector<TargetId>> peers;
     /// The node with this cluster id according to the member lists; invalid if none.
     std::function<TargetId(const QString &)> nodeOfId;
