@@ -84,13 +84,14 @@ std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &an
 std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
                                const Wording &wording, const QString &node)
 {
-    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 9> Procedures{{
+    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 10> Procedures{{
         {"upgrade"_L1, Upgrade},
         {"upgrade-with-downtime"_L1, UpgradeWithDowntime},
         {"config-change"_L1, ConfigChange},
         {"add-node"_L1, AddNode},
         {"remove-node"_L1, RemoveNode},
         {"restart"_L1, Restart},
+        {"maintain"_L1, Restart},
         {"config-repair"_L1, Restart},
         {"capture"_L1, Capture},
         {"database-failover"_L1, DatabaseFailover},

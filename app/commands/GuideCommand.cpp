@@ -24,10 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool takesOneName(const QString &procedure)
-{
-    return procedure == "remove-node"_L1 || procedure == "config-repair"_L1 || procedure == "database-failover"_L1;
-}
+using GuideSubject = ProcedureKind::Subject;
 
 /// The node that `add-node` names is added to a copy of the file.
 Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &file)
@@ -39,17 +36,20 @@ Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &fi
     choices.isConfigInDatabase = wish.isConfigInDatabase;
     if (wish.strategy)
         choices.strategy = wish.strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
-    if (wish.to)
-        choices.to = wish.to->toString();
-    if (wish.procedure == "config-change"_L1)
+    choices.to = wish.to ? wish.to->toString() : wish.ownVersion;
+    if (!wish.command.isEmpty())
+        choices.values.insert(u"command"_s, wish.command);
+    if (wish.reboots)
+        choices.values.insert(u"reboots"_s, u"yes"_s);
+    if (wish.kind().subject == GuideSubject::Keys)
         choices.keys = wish.subjects;
-    if (takesOneName(wish.procedure))
+    if (wish.kind().needsName())
         choices.node = wish.subjects.value(0);
-    if (wish.procedure == "restart"_L1 && !wish.subjects.isEmpty()) {
+    if (wish.kind().subject == GuideSubject::NodeOrAll && !wish.subjects.isEmpty()) {
         choices.strategy = u"one"_s;
         choices.node = wish.subjects.front();
     }
-    if (wish.procedure == "add-node"_L1) {
+    if (wish.kind().addsNode()) {
         choices.node = wish.subjects.value(0).section(u'=', 0, 0);
         const bool isKnown = std::any_of(file.nodes.begin(), file.nodes.end(),
                                          [&choices](const Node &node) { return node.name == choices.node; });
@@ -68,24 +68,41 @@ Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &fi
 }
 
 /// Whether a procedure takes these words after its name.
-bool takes(const QString &procedure, const QStringList &subjects)
+bool takes(const ProcedureKind &kind, const QStringList &subjects)
 {
-    if (procedure == "config-change"_L1)
+    if (kind.subject == GuideSubject::Keys)
         return !subjects.isEmpty();
-    if (procedure == "restart"_L1)
+    if (kind.subject == GuideSubject::NodeOrAll)
         return subjects.size() <= 1;
-    if (procedure == "add-node"_L1)
-        return subjects.size() == 1 && subjects.front().indexOf(u'=') > 0;
-    return subjects.size() == (takesOneName(procedure) ? 1 : 0);
+    return subjects.size() == (kind.needsName() ? 1 : 0) && (!kind.addsNode() || subjects.front().indexOf(u'=') > 0);
+}
+
+/// The options that say what the nodes are to become.
+Result<void> readChange(const CommandArguments &arguments, GuideWish &wish)
+{
+    const QString to = typedValue(arguments.value(u"to"_s));
+    if (wish.kind().isMaintenance()) {
+        wish.ownVersion = to;
+        wish.command = arguments.value(u"command"_s).trimmed();
+        wish.reboots = arguments.isSet(u"reboot"_s);
+        if (arguments.isSet(u"command"_s) && wish.command.isEmpty())
+            return usageError(u"--command takes the command to run on each node"_s);
+    } else {
+        wish.to = Version::parse(to);
+    }
+    if (wish.kind().isUpgrade() ? !wish.to : arguments.isSet(u"to"_s) && wish.ownVersion.isEmpty())
+        return usageError(
+            u"--to takes the version to upgrade to, such as 10.11.2, and only applies to upgrades and maintain"_s);
+    return {};
 }
 
 /// What follows the cluster file: `PROCEDURE`, and what that is about.
 Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList &words)
 {
-    static const QStringList procedures{
-        u"upgrade"_s,  u"upgrade-with-downtime"_s, u"config-change"_s, u"config-repair"_s,
-        u"add-node"_s, u"remove-node"_s,           u"restart"_s,       u"capture"_s,
-        u"rollback"_s, u"database-failover"_s,     u"abort"_s};
+    QStringList procedures;
+    std::ranges::transform(ProcedureKind::all(), std::back_inserter(procedures), &ProcedureKind::id);
+    procedures << u"rollback"_s << u"abort"_s;
+    const ProcedureKind &kind = ProcedureKind::of(words.value(0));
     GuideWish wish;
     wish.resume = expandHome(arguments.value(u"resume"_s));
     wish.journal = expandHome(arguments.value(u"journal"_s));
@@ -110,10 +127,13 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
         wish.soak = soak.value();
     }
     wish.isConfigInDatabase = arguments.isSet(u"config-in-database"_s);
-    if (wish.isConfigInDatabase && !words.value(0).startsWith("config-"_L1))
+    if (wish.isConfigInDatabase && !kind.isOfSettings())
         return usageError(u"--config-in-database only applies to config-change and config-repair"_s);
-    if (!wish.trial.isEmpty() && (!isUpgradeProcedure(words.value(0)) || !wish.resume.isEmpty()))
+    if (!wish.trial.isEmpty() && (!kind.isUpgrade() || !wish.resume.isEmpty()))
         return usageError(u"--trial only applies to an upgrade that has not begun"_s);
+    if ((arguments.isSet(u"command"_s) || arguments.isSet(u"reboot"_s)) &&
+        (!kind.isMaintenance() || !wish.resume.isEmpty()))
+        return usageError(u"--command and --reboot only apply to maintain, before it has begun"_s);
     // The journal knows which procedure it is about.
     if (words.isEmpty() && !wish.resume.isEmpty())
         return wish;
@@ -128,21 +148,18 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
         if (wish.resume.isEmpty())
             wish.resume = expandHome(wish.subjects.takeFirst());
     }
-    if (!takes(wish.procedure, wish.subjects))
+    if (!takes(kind, wish.subjects))
         return usageError(
             u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node and "
-            u"database-failover one NAME, restart one NAME or none, and the "
+            u"database-failover one NAME, restart and maintain one NAME or none, and the "
             "other procedures nothing"_s);
-    const bool isUpgrade = wish.procedure.startsWith("upgrade"_L1);
-    wish.to = Version::parse(typedValue(arguments.value(u"to"_s)));
-    if (isUpgrade ? !wish.to : arguments.isSet(u"to"_s))
-        return usageError(u"--to takes the version to upgrade to, such as 10.11.2, and only applies to upgrades"_s);
-    if (wish.procedure == "upgrade"_L1)
+    if (const Result<void> change = readChange(arguments, wish); !change)
+        return change.error();
+    if (kind.isRollingUpgrade())
         wish.strategy = PlanInput::Strategy::OneAtATime;
     if (arguments.isSet(u"strategy"_s)) {
         const QString strategy = arguments.value(u"strategy"_s);
-        if ((wish.procedure != "upgrade"_L1 && wish.procedure != "config-change"_L1) ||
-            (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
+        if (!kind.hasStrategies || (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
             return usageError(
                 u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade and config-change"_s +
                 didYouMean(strategy, {u"one-at-a-time"_s, u"all-but-one"_s}));
@@ -157,6 +174,8 @@ OptionRows GuideCommand::options()
 {
     return clusterOptions({
         {"to"_L1, "VERSION"_L1, "the version to upgrade to, such as 11.7.9"_L1},
+        {"command"_L1, "TEXT"_L1, "with maintain: your own command, to run on each node"_L1},
+        {"reboot"_L1, {}, "with maintain: reboot each node"_L1},
         {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
         {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
@@ -269,7 +288,7 @@ Result<void> GuideCommand::startRound()
     m_watch = std::move(made).value();
     m_rules = std::make_unique<const GuideRules>(GuideRules::load(m_watch->watch().file().product));
     const Result<LoadedUpgradeData> &data = m_rules->upgrades;
-    if (!data && isUpgradeProcedure(m_wish.procedure))
+    if (!data && m_wish.kind().isUpgrade())
         return data.error();
     if (data && !data.value().complaint.isEmpty())
         complain(m_terminal.errors, data.value().complaint);
@@ -369,7 +388,7 @@ void GuideCommand::finish()
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
-    if (m_wish.procedure == "upgrade"_L1 && !m_invocation.isJson && isSingleServer(*state) &&
+    if (m_wish.kind().isRollingUpgrade() && !m_invocation.isJson && isSingleServer(*state) &&
         !findReason(prepared.plan, PlanReason::Kind::NothingToDo)) {
         const QString cluster =
             m_invocation.isDemo ? QString(u"--demo --product " + m_invocation.product) : shellWord(m_invocation.file);
@@ -391,8 +410,7 @@ void GuideCommand::finish()
         else // the path is known, and the steps are the vendor's
             complain(m_terminal.errors,
                      u"there are no steps for upgrading %1; follow the vendor's"_s.arg(prepared.plan.product));
-    } else if ((m_wish.procedure == "database-failover"_L1 ||
-                (m_wish.procedure == "config-repair"_L1 && m_invocation.isJson)) &&
+    } else if ((m_wish.kind().isFailover() || (m_wish.kind().isRepair() && m_invocation.isJson)) &&
                !prepared.steps->ok()) {
         complain(m_terminal.errors, prepared.steps->error().message);
     }
@@ -481,7 +499,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     Watch::Options watching;
     watching.readsLogs = true;
     watching.isBuiltIn = m_rehearsal != nullptr;
-    if (m_wish.procedure.startsWith("config-"_L1))
+    if (m_wish.kind().isOfSettings())
         watching.alsoAsked = QStringList{u"config"_s};
     Result<std::unique_ptr<CommandWatch>> made = CommandWatch::make(m_invocation, watching);
     if (!made)

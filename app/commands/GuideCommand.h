@@ -24,6 +24,9 @@ struct GuideWish
     QStringList subjects;      ///< `config-change`: keys; `add-node`: `NAME=URL`; `remove-node`: a name
     std::optional<Version> to; ///< of the upgrades, and there alone
     std::optional<PlanInput::Strategy> strategy; ///< absent: as the settings need it
+    QString ownVersion;                          ///< of `maintain`, as the nodes will report it
+    QString command;
+    bool reboots = false;
     bool isConfigInDatabase = false;
     bool showsDetails = false;
     bool follows = false;
@@ -33,6 +36,8 @@ struct GuideWish
     QString journal;                       ///< where to write it; empty: the usual place
     QString resume;                        ///< the journal to go on with; empty: a new walk
     QString trial;                         ///< the file with its result; empty: none
+
+    const ProcedureKind &kind() const { return ProcedureKind::of(procedure); }
 };
 
 /// `rollcall guide`: one round, then the plan of a procedure with its pre-flight checks and steps. Changes nothing, and

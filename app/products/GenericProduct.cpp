@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/JsonReading.h"
+#include "base/PlainText.h"
 #include "products/CollectBuilder.h"
 #include "products/Common.h"
 #include "products/MetricFamilies.h"
@@ -32,6 +34,22 @@ void readGoMetrics(const HttpResult &http, Observation &observation)
         observation.facts.emplace_back(std::move(metrics));
     else
         observation.outcome.kind = Outcome::Kind::Absent;
+}
+
+/// The version that an answer names, where services usually put it.
+QString namedVersion(const HttpResult &http)
+{
+    constexpr qsizetype LargestBody = 16'384;
+    constexpr qsizetype LongestVersion = 64;
+    for (const char *name : {"X-Version", "X-App-Version"}) {
+        if (const QByteArray header = http.header(name); !header.isEmpty())
+            return plainText(QString::fromUtf8(header), LongestVersion);
+    }
+    if (http.body.size() > LargestBody || !http.body.contains("\"version\""))
+        return {};
+    const Result<QJsonValue> body = json::parse(http.body);
+    const QJsonValue named = body ? body.value()[u"version"] : QJsonValue();
+    return plainText((named.isObject() ? named[u"number"] : named).toVariant().toString(), LongestVersion);
 }
 
 /// Any other node: a GET of its `url`, healthy on 200-399, or a TCP connect. Never sends the token, because it is
@@ -103,6 +121,7 @@ private:
             return observation;
         }
         health.healthy = http->status >= 200 && http->status <= 399;
+        health.release = namedVersion(*http);
         if (!*health.healthy)
             outcome.detail = u"HTTP %1"_s.arg(http->status);
         observation.facts.emplace_back(std::move(health));

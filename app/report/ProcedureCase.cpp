@@ -42,9 +42,9 @@ AccountRow accountRowOf(const ProcedureCase &of, const Wording &wording)
                    .begin = state.startedAt,
                    .end = of.lastAt,
                    .length = phrases.duration(std::chrono::seconds(state.startedAt.secsTo(of.lastAt)))};
-    const bool isRollback = plan.procedure == u"rollback";
+    const bool isRollback = plan.isRollback();
     if (!plan.from.isEmpty() && !plan.to.isEmpty() && plan.from != plan.to &&
-        (isRollback || plan.procedure.startsWith(u"upgrade")))
+        (isRollback ? !plan.request.kind().isMaintenance() : plan.kind().isUpgrade()))
         row.title = phrases.say({isRollback ? QT_TRANSLATE_NOOP("Wording", "Rollback from {from} to {to}")
                                             : QT_TRANSLATE_NOOP("Wording", "Upgrade from {from} to {to}")},
                                 {{"from", Wording::plain(plan.from)}, {"to", Wording::plain(plan.to)}});

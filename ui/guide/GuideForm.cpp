@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/GuideForm.h"
 
+#include "base/TypedText.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Label.h"
@@ -101,8 +102,26 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent) : Q
     refresh();
 }
 
+QWidget *GuideForm::newMaintenanceRow(const Theme &theme)
+{
+    auto *fields = new QWidget(this);
+    FieldRow row(fields, theme);
+    m_command = new QLineEdit(this);
+    m_command->setPlaceholderText(tr("Optional; runs on each node"));
+    m_command->setMinimumWidth(theme.unit(44));
+    row.addField(tr("Co&mmand:"), m_command, "guideCommand");
+    m_reboots = new QCheckBox(tr("Re&boot"), this);
+    m_reboots->setObjectName(u"guideReboots"_s);
+    row.addWidget(m_reboots);
+    m_ownVersion = new QLineEdit(this);
+    m_ownVersion->setPlaceholderText(tr("Unchanged"));
+    row.addField(tr("New ve&rsion:"), m_ownVersion, "guideOwnVersion");
+    return fields;
+}
+
 void GuideForm::addOptions(QWidget *choices, const Theme &theme)
 {
+    m_maintenance = newMaintenanceRow(theme);
     m_options = new QWidget(this);
     FieldRow row(m_options, theme);
     m_strategy = row.addChoice(tr("H&ow:"), "guideStrategy");
@@ -131,6 +150,7 @@ void GuideForm::addOptions(QWidget *choices, const Theme &theme)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.unit());
     column->addLayout(line);
+    column->addWidget(m_maintenance);
     column->addWidget(m_options);
 }
 
@@ -153,6 +173,12 @@ void GuideForm::connectControls()
     });
     connect(m_version, &QComboBox::editTextChanged, m_typing, qOverload<>(&QTimer::start));
     connect(m_keys, &QLineEdit::textEdited, m_typing, qOverload<>(&QTimer::start));
+    // At once, so that a procedure never starts with half of its command.
+    connect(m_command, &QLineEdit::textEdited, this,
+            [this](const QString &text) { m_draft.setValue(u"command"_s, text.trimmed()); });
+    connect(m_ownVersion, &QLineEdit::textEdited, &m_draft, &GuideDraft::setVersion);
+    connect(m_reboots, &QCheckBox::clicked, this,
+            [this](bool isOn) { m_draft.setValue(u"reboots"_s, isOn ? u"yes"_s : QString()); });
     connect(m_typing, &QTimer::timeout, this, [this] {
         static const QRegularExpression separators(u"[\\s,;]+"_s);
         // An item's text says more than its version.
@@ -211,6 +237,12 @@ void GuideForm::refresh()
                                       : m_version->accessibleName());
     m_from->setVisible(m_draft.isUpgrade());
     m_version->setVisible(m_draft.isUpgrade());
+    m_maintenance->setVisible(m_draft.isMaintenance());
+    m_reboots->setChecked(request.values.contains(u"reboots"_s));
+    if (const QString command = request.values.value(u"command"_s); m_command->text().trimmed() != command)
+        m_command->setText(command);
+    if (typedValue(m_ownVersion->text()) != request.to)
+        m_ownVersion->setText(request.to);
     const bool hasOptions = !strategies.empty() || m_draft.steps() != nullptr;
     m_unfold->setVisible(hasOptions);
     m_options->setVisible(hasOptions && m_unfold->isChecked());

@@ -40,6 +40,7 @@ Q_SIGNALS:
 
 private:
     void addOptions(QWidget *choices, const Theme &theme);
+    QWidget *newMaintenanceRow(const Theme &theme);
     void connectControls();
     void refresh();
 
@@ -53,6 +54,10 @@ private:
     QComboBox *m_node = nullptr;
     QLineEdit *m_keys = nullptr;
     QCheckBox *m_inDatabase = nullptr;
+    QWidget *m_maintenance = nullptr;
+    QLineEdit *m_command = nullptr;
+    QCheckBox *m_reboots = nullptr;
+    QLineEdit *m_ownVersion = nullptr;
     QComboBox *m_install = nullptr;
     QComboBox *m_soak = nullptr;
     QTimer *m_typing = nullptr; ///< applies typed text once the user pauses

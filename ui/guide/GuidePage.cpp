@@ -319,8 +319,9 @@ void GuidePage::refresh()
 void GuidePage::showPlan()
 {
     const ClusterState &state = *m_draft.state();
-    const bool isKnown =
-        !m_clusters.path(m_cluster).isEmpty() && ProcedureBook::builtInProducts().contains(state.file->product);
+    const bool isKnown = !m_clusters.path(m_cluster).isEmpty() &&
+                         ProcedureKind::of(m_draft.procedures().front().id).isUpgrade() &&
+                         state.file->settings(TargetId{0}).install.kind == InstallSettings::Kind::Tarball;
     m_form->setInstallAsked(isKnown && !state.file->kubernetes &&
                             state.file->settings(TargetId{0}).install.composeFiles.isEmpty() &&
                             !(state.file->install && state.file->install->kind));

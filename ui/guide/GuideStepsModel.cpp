@@ -43,7 +43,7 @@ void GuideStepsModel::layOut()
     bool isShared = false; // whether the last step was one of those around the nodes' own
     for (std::size_t i = 0; i < m_state.plan->steps.size(); ++i) {
         const ProcedureStep &step = m_state.plan->steps[i];
-        if (step.nodes.isEmpty() || step.name().endsWith("prepare"_L1)) {
+        if (step.nodes.isEmpty() || step.traits.has(PlanTrait::Downloads)) {
             if (!std::exchange(isShared, true))
                 m_rows.append(Row{m_nodes.isEmpty() ? tr("Prepare") : tr("Finish")});
             m_rows.last().steps << i;

@@ -3,6 +3,7 @@
 #include "ui/models/GuideDraft.h"
 
 #include "base/TypedText.h"
+#include "cluster/Roles.h"
 #include "health/state/SiteShape.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
@@ -20,7 +21,7 @@ namespace {
 
 /// For larger clusters, checks and steps are made in the background.
 constexpr std::size_t MostNodesAtOnce = 30;
-const QString Upgrade = u"upgrade"_s;
+
 const QString UpgradeWithDowntime = u"upgrade-with-downtime"_s;
 
 } // namespace
@@ -100,9 +101,9 @@ std::vector<VersionOffer> GuideDraft::offers() const
 
 void GuideDraft::chooseDefaults()
 {
-    if (m_request.choices.procedure == Upgrade && isSingleServer(*m_state)) // known only once it has answered
+    if (request().kind().isRollingUpgrade() && isSingleServer(*m_state)) // known only once it has answered
         setProcedure(UpgradeWithDowntime);
-    if (m_isVersionChosen || (!m_running && !m_request.choices.to.isEmpty()))
+    if (m_isVersionChosen || isMaintenance() || (!m_running && !m_request.choices.to.isEmpty()))
         return;
     const std::optional<Version> wanted = likelyVersion();
     if (wanted && std::exchange(m_request.choices.to, wanted->toString()) != wanted->toString()) {
@@ -125,20 +126,16 @@ std::optional<Version> GuideDraft::likelyVersion() const
 std::vector<GuideDraft::Choice> GuideDraft::procedures() const
 {
     std::vector<Choice> choices;
-    QStringList known = book() ? book()->procedures() : QStringList();
-    if (!m_state || m_state->file->database.servers.size() < 2)
-        known.removeAll(u"database-failover"_s);
-    if (m_state && m_state->file->kubernetes)
-        known.removeIf([](const QString &id) { return !isUpgradeProcedure(id) && id != "restart"_L1; });
-    if (upgrades() && !known.contains(Upgrade))
-        known = QStringList{Upgrade, UpgradeWithDowntime} + known;
-    if (m_state && isSingleServer(*m_state))
-        known.removeIf(
-            [](const QString &id) { return id == Upgrade || id == "remove-node"_L1 || id == "config-repair"_L1; });
-    if (known.isEmpty()) // objection() says why it has no steps
-        known << u"restart"_s;
-    for (const QString &id : known)
-        choices.push_back({id, guide_words::procedure(id)});
+    const QStringList known = book() ? book()->procedures() : QStringList();
+    for (const ProcedureKind &kind : ProcedureKind::all()) {
+        const bool fits = m_state && (kind.isForPods || !m_state->file->kubernetes) &&
+                          (!kind.needsPeer || !isSingleServer(*m_state)) &&
+                          (!kind.isFailover() || m_state->file->database.servers.size() > 1);
+        if (fits && known.contains(kind.id))
+            choices.push_back({kind.id, guide_words::procedure(kind.id)});
+    }
+    if (choices.empty()) // objection() says why it has no steps
+        choices.push_back({u"restart"_s, guide_words::procedure(u"restart"_s)});
 
     return choices;
 }
@@ -171,9 +168,9 @@ QStringList GuideDraft::nodes() const
     if (!m_state)
         return names;
     for (const TargetStatePtr &target : m_state->targets) {
-        if (m_request.choices.procedure == "database-failover"_L1
-                ? target->settings.isDatabase
-                : target->settings.isNode() && target->settings.product == m_product)
+        if (request().kind().isFailover() ? target->settings.isDatabase
+                                          : target->settings.isNode() && target->settings.product == m_product &&
+                                                !nodeRole(target->settings).isWatchedOnly)
             names << target->settings.name;
     }
     return names;
@@ -183,8 +180,17 @@ void GuideDraft::setProcedure(const QString &id)
 {
     if (id == m_request.choices.procedure)
         return;
+    const bool wasMaintenance = isMaintenance();
     m_request.choices.procedure = id;
     m_request.choices.strategy.clear();
+    if (wasMaintenance || isMaintenance()) { // its version is optional, and of any form
+        m_request.choices.to.clear();
+        m_request.choices.values.remove(u"command"_s);
+        m_request.choices.values.remove(u"reboots"_s);
+        m_isVersionChosen = false;
+        if (m_state)
+            chooseDefaults();
+    }
     m_prepared.reset();
     revise();
 }
@@ -238,19 +244,17 @@ void GuideDraft::setSoak(Milliseconds soak)
 
 bool GuideDraft::isUpgrade() const
 {
-    return isUpgradeProcedure(m_request.choices.procedure);
+    return request().kind().isUpgrade();
 }
 
 bool GuideDraft::needsNode() const
 {
-    return isRepair() || m_request.choices.procedure == "add-node"_L1 ||
-           m_request.choices.procedure == "remove-node"_L1 || m_request.choices.procedure == "database-failover"_L1 ||
-           m_request.choices.strategy == "one"_L1;
+    return request().kind().needsName() || m_request.choices.strategy == "one"_L1;
 }
 
 bool GuideDraft::needsKeys() const
 {
-    return m_request.choices.procedure == "config-change"_L1;
+    return request().kind().subject == ProcedureKind::Subject::Keys;
 }
 
 void GuideDraft::revise()
@@ -312,7 +316,7 @@ QString GuideDraft::whyNoSteps() const
         return tr("Enter the settings that are to be changed.");
     if (needsNode() && m_request.choices.node.isEmpty())
         return tr("Choose the node.");
-    if (!m_running && (isUpgrade() || m_request.choices.procedure.endsWith("-node"_L1)))
+    if (!m_running && (isUpgrade() || request().kind().change == ProcedureKind::Change::Members))
         return tr("No node says which version it runs.");
     return m_prepared->steps->error().message;
 }

@@ -73,7 +73,8 @@ public:
 
     bool isUpgrade() const;
     bool isAudit() const { return request().procedure == Audit; }
-    bool isRepair() const { return request().procedure == u"config-repair"; }
+    bool isRepair() const { return request().kind().isRepair(); }
+    bool isMaintenance() const { return request().kind().isMaintenance(); }
     bool needsNode() const;
     bool needsKeys() const;
 

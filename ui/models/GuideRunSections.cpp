@@ -45,7 +45,7 @@ void describeOpenRun(GuideRow &row, const CommandRun &run, const ProcedureStep &
 QString confirmationOf(const Gate &gate, const ProcedureStep &step)
 {
     const bool isProof = gate.kind == GateKind::Proved;
-    if (step.name().startsWith("backup"_L1))
+    if (step.traits.has(PlanTrait::BacksUp))
         return isProof ? GuideRuns::tr("The dump is complete") : GuideRuns::tr("The configuration is copied");
     if (isProof && gate.proof == ProofKind::Checksum)
         return GuideRuns::tr("The checksum matches");
@@ -53,7 +53,7 @@ QString confirmationOf(const Gate &gate, const ProcedureStep &step)
         return GuideRuns::tr("The version is %1").arg(Wording::plain(gate.expected, 24));
     if (gate.question.text.contains("gpgv"_L1))
         return GuideRuns::tr("The signature is good");
-    if (step.id == "pick-replica"_L1 && gate.kind == GateKind::Confirmed)
+    if (step.traits.has(PlanTrait::PicksReplica) && gate.kind == GateKind::Confirmed)
         return GuideRuns::tr("Failovers are manual");
     if (step.id == "schema"_L1)
         return GuideRuns::tr("Keep the database");

@@ -71,7 +71,7 @@ QString IncidentsModel::counts() const
     for (const Item &each : m_items) {
         incidents += each.incident ? 1 : 0;
         procedures += each.procedure ? 1 : 0;
-        upgrades += each.procedure && each.procedure->state->plan->procedure.startsWith(u"upgrade") ? 1 : 0;
+        upgrades += each.procedure && each.procedure->state->plan->kind().isUpgrade() ? 1 : 0;
     }
     const Phrases phrases(words::wording().language(), nullptr);
     const auto counted = [&phrases](const Text &text, int n) {

@@ -50,6 +50,8 @@ public:
 
 GateResult result(GateResult::Verdict verdict, const char *text, QJsonObject values = {},
                   std::optional<TimePoint> at = {}, bool isForPerson = false);
+/// The most exact version that the node has reported; empty if none.
+QString releaseOf(const TargetState &node);
 QString digestOf(const ConfigFact &config);
 QString nameOf(const TargetState &target);
 QStringList namesOf(const std::vector<const TargetState *> &targets);

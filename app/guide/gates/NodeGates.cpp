@@ -146,7 +146,37 @@ NodeResult withoutMetrics(const Judging &judging, const TargetState &node)
             isOff || isNamed(judging, node, {Code::MetricsUnavailable})};
 }
 
+/// The latest answer about its health, if that names a release.
+const Known<HealthFact> *healthWithRelease(const TargetFacts &facts)
+{
+    const auto &latest = !facts.health || (facts.deepHealth && facts.health->at < facts.deepHealth->at)
+                             ? facts.deepHealth
+                             : facts.health;
+    return latest && !latest->value.release.isEmpty() ? &*latest : nullptr;
+}
+
+/// Whether it is healthy without reporting a version, and reported none before the procedure.
+bool hasNoVersion(const Judging &judging, const TargetState &node)
+{
+    const Baseline *before = judging.context.before;
+    return !node.facts.identity && healthy(judging, node).verdict == Verdict::Holds &&
+           (!before || !before->contains(nameOf(node)) || before->at(nameOf(node)).version.isEmpty());
+}
+
+/// Without what people and products add to the same version.
+QString bareVersion(QString version)
+{
+    static const QRegularExpression Additions(uR"(\A[vV](?=\d)|-[ec]e\z)"_s);
+    return version.remove(Additions);
+}
+
 } // namespace
+
+QString releaseOf(const TargetState &node)
+{
+    const Known<HealthFact> *health = healthWithRelease(node.facts);
+    return health ? health->value.release : node.version.value_or(QString());
+}
 
 NodeResult stopped(const Judging &judging, const TargetState &node)
 {
@@ -202,6 +232,21 @@ NodeResult restarted(const Judging &judging, const TargetState &node)
         if (restart.after >= since)
             return holds;
         isUnsure = isUnsure || restart.at > since;
+    }
+    if (judging.gate.expected == "host"_L1) { // the next step proves the boot, so here a gap is enough
+        const Reachability &reach = node.facts.reachability;
+        if (reach.answersSince > since && reach.beganWhileWatched)
+            return {Verdict::Holds,
+                    QT_TRANSLATE_N_NOOP("Wording", "{nodes} was away, and answers again."),
+                    "{nodes} were away, and answer again.",
+                    {},
+                    last->at};
+        return {Verdict::Unknown,
+                QT_TRANSLATE_N_NOOP("Wording", "{nodes} has not been seen to go down."),
+                "{nodes} have not been seen to go down.",
+                {},
+                last->at,
+                reach.answersSince > since || judging.state.at - since > 3min};
     }
     if (isUnsure)
         return {Verdict::Unknown,
@@ -275,16 +320,36 @@ NodeResult healthy(const Judging &judging, const TargetState &node)
 NodeResult version(const Judging &judging, const TargetState &node)
 {
     const Known<IdentityFact> *identity = judging.fresh(node, node.facts.identity);
+    const Known<HealthFact> *health = healthWithRelease(node.facts);
     const Outcome *last = judging.lastExchange(node);
-    if (!identity || !last || !last->isContact())
-        return {Verdict::Unknown, QT_TRANSLATE_N_NOOP("Wording", "{nodes} has not reported its version since."),
-                "{nodes} have not reported their version since."};
-    const bool isPlanned = identity->value.version == judging.gate.expected;
-    return {isPlanned ? Verdict::Holds : Verdict::NotYet,
-            QT_TRANSLATE_N_NOOP("Wording", "{nodes} runs {version}."),
-            "{nodes} run {version}.",
-            {{u"version"_s, identity->value.version}},
-            identity->at};
+    const bool answers = last && last->isContact();
+    const bool mayAsk = !judging.gate.question.isEmpty();
+    if (!answers ||
+        (health ? !judging.fresh(node, node.facts.health) && !judging.fresh(node, node.facts.deepHealth) : !identity))
+        return {Verdict::Unknown,
+                QT_TRANSLATE_N_NOOP("Wording", "{nodes} has not reported its version since."),
+                "{nodes} have not reported their version since.",
+                {},
+                {},
+                mayAsk && hasNoVersion(judging, node)};
+    const QString runs = health ? health->value.release : identity->value.version;
+    const QString wanted = bareVersion(judging.gate.expected);
+    NodeResult seen{Verdict::Holds,
+                    QT_TRANSLATE_N_NOOP("Wording", "{nodes} runs {version}."),
+                    "{nodes} run {version}.",
+                    {{u"version"_s, runs}},
+                    health ? health->at : identity->at};
+    if (bareVersion(runs) == wanted)
+        return seen;
+    // API Manager does not show its update level.
+    seen.isForPerson = mayAsk && !health && wanted.startsWith(runs + u'.');
+    seen.verdict = seen.isForPerson ? Verdict::Unknown : Verdict::NotYet;
+    if (mayAsk && !seen.isForPerson) {
+        seen.one = QT_TRANSLATE_N_NOOP("Wording", "{nodes} runs {version}, but should run {wanted}.");
+        seen.many = "{nodes} run {version}, but should run {wanted}.";
+        seen.values.insert(u"wanted"_s, judging.gate.expected);
+    }
+    return seen;
 }
 
 NodeResult goroutines(const Judging &judging, const TargetState &node)

@@ -3,6 +3,7 @@
 #include "guide/plan/Disruption.h"
 
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/state/Databases.h"
 #include "health/state/RestartRisk.h"
 
@@ -56,7 +57,13 @@ void remarkOnLocks(Plan &plan, const UpgradeData &data)
 
 void remarkOnStoppedNodes(Plan &plan, const ProcedurePlan &steps, const ClusterState &state)
 {
-    if (profileOf(steps.product).isAnyServer)
+    if (findReason(plan, PlanReason::Kind::Downtime))
+        return;
+    const auto lacksRole = [&steps](const Node &node) {
+        return node.role.isEmpty() && steps.nodes.contains(node.name);
+    };
+    if (profileOf(steps.product).isAnyServer &&
+        (state.file->kubernetes || std::ranges::any_of(state.file->nodes, lacksRole)))
         plan.remarks.push_back({PlanReason::Kind::PeersUnknown});
     if (!RestartRisk::of(steps.product).stopsParts || state.file->kubernetes)
         return;
@@ -74,6 +81,54 @@ void remarkOnStoppedNodes(Plan &plan, const ProcedurePlan &steps, const ClusterS
         }
     }
     plan.remarks.push_back({PlanReason::Kind::StopsParts});
+}
+
+void remarkOnReach(Plan &plan, const ProcedurePlan &steps, const ClusterState &state)
+{
+    if (state.file->kubernetes)
+        return;
+    QStringList alone;
+    QStringList foreign;
+    bool isProxySeen = !state.file->proxy.kind.isEmpty();
+    for (const TargetStatePtr &target : state.targets) {
+        const TargetSettings &node = target->settings;
+        isProxySeen = isProxySeen || !target->facts.software.isEmpty();
+        if (node.isNode() && !nodeRole(node).isWatchedOnly && !steps.nodes.contains(node.name))
+            (node.product == steps.product ? alone : foreign).append(node.name);
+    }
+    const auto usesProxy = [](const ProcedureStep &step) {
+        return std::ranges::count(step.commands, u"proxy"_s, &ProcedureCommand::host) > 0;
+    };
+    using enum PlanReason::Kind;
+    if (!isProxySeen && std::ranges::any_of(steps.steps, usesProxy))
+        plan.remarks.push_back({ProxyAssumed});
+    if (!alone.isEmpty())
+        plan.remarks.push_back({NodesLeftOut, PlanReason::Weight::Remark, {{u"names"_s, alone.join(u", "_s)}}});
+    if (!foreign.isEmpty() && steps.request.node.isEmpty())
+        plan.remarks.push_back({NodesLeftOut,
+                                PlanReason::Weight::Remark,
+                                {{u"names"_s, foreign.join(u", "_s)}, {u"product"_s, steps.product}}});
+}
+
+QMap<QString, QString> whyDowntime(const ProcedurePlan &steps)
+{
+    std::map<QString, QStringList> reasons;
+    for (const ProcedureStep &step : steps.steps) {
+        if (!steps.isDowntime(step))
+            continue;
+        if (step.drained.size() > 1 || steps.nodes.size() == 1)
+            return {};
+        const QString node = step.drained.value(0);
+        const QString carried = steps.request.values.value(node + u".carries"_s);
+        reasons[carried.isEmpty() ? u"alone"_s : u"shared"_s]
+            << (carried.isEmpty() ? node : u"%1 (%2)"_s.arg(node, carried));
+    }
+    QMap<QString, QString> values;
+    for (auto &[name, nodes] : reasons) {
+        nodes.removeDuplicates();
+        values.insert(name, nodes.join(u", "_s));
+    }
+    return values;
 }
 
 const PlanReason *disruptionOf(const Plan &plan)

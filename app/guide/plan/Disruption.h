@@ -13,6 +13,10 @@ namespace rollcall {
 void remarkOnLocks(Plan &plan, const UpgradeData &data);
 /// Adds a remark if the steps may stop something that no other node provides.
 void remarkOnStoppedNodes(Plan &plan, const ProcedurePlan &steps, const ClusterState &state);
+/// Names the nodes that the steps leave out, and says if they only assume the kind of proxy.
+void remarkOnReach(Plan &plan, const ProcedurePlan &steps, const ClusterState &state);
+/// The values of the remark on downtime; empty if all nodes are away at some time.
+QMap<QString, QString> whyDowntime(const ProcedurePlan &steps);
 
 /// The remark on why users may be cut off without planned downtime; null if there is none.
 const PlanReason *disruptionOf(const Plan &plan);

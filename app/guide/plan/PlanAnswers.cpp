@@ -67,8 +67,7 @@ public:
                           "Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time."),
                       m_trial->migrationSeconds())
                 : say(QT_TRANSLATE_NOOP("Wording", "That is a guess: a minute a step, plus soak time."));
-        if (!m_trial && (m_steps->step(u"rebuild-replica"_s) ||
-                         std::ranges::count(m_steps->steps, u"backup"_s, &ProcedureStep::name) > 0))
+        if (!m_trial && m_steps->step(PlanTrait::CopiesDatabase))
             basis += u' ' + say(QT_TRANSLATE_NOOP("Wording", "A large database takes longer."));
         const QString text = say(isStaged ? QT_TRANSLATE_NOOP("Wording", "The first stage takes about {value}.")
                                           : QT_TRANSLATE_NOOP("Wording", "It takes about {value}."),
@@ -82,15 +81,18 @@ public:
     {
         if (!m_steps)
             return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")));
-        if (m_steps->procedure == "database-failover"_L1)
+        if (m_steps->kind().isFailover())
             return {{say(QT_TRANSLATE_NOOP("Wording", "It cannot be undone once the replica is promoted.")),
                      {},
                      Tone::Warning},
                     say(QT_TRANSLATE_NOOP("Wording", "Cannot be undone"))};
-        if (m_steps->procedure == "restart"_L1)
+        if (m_steps->kind().isMaintenance())
+            return unknown(
+                say(QT_TRANSLATE_NOOP("Wording", "Rollcall guides the way back, but you must undo your own changes.")));
+        if (m_steps->kind().change == ProcedureKind::Change::Nothing)
             return {{say(QT_TRANSLATE_NOOP("Wording", "A restart leaves nothing to undo.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Nothing to undo"))};
-        if (!isUpgradeProcedure(m_steps->procedure))
+        if (!m_steps->kind().isUpgrade())
             return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Can be undone"))};
         QStringList lasting;
@@ -126,7 +128,8 @@ private:
     {
         const PlanReason *remark = findReason(m_plan, Kind::Downtime);
         const QString text = m_words.reason(remark ? *remark : PlanReason{Kind::Downtime});
-        if (!canEstimate() || !isUpgradeProcedure(m_steps->procedure) || !m_steps->hasDowntime())
+        if (!canEstimate() || !m_steps->kind().isUpgrade() || !m_steps->hasDowntime() ||
+            (remark && remark->values.contains(u"alone"_s)))
             return {{text, {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "Downtime"))};
         const double seconds =
             60.0 * minutesOf(std::ranges::count_if(

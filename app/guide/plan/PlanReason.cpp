@@ -62,6 +62,10 @@ QString PlanReason::code() const
         return u"plan.major_unknown"_s;
     case Kind::ProxyAssumed:
         return u"plan.proxy_assumed"_s;
+    case Kind::OwnUpgrade:
+        return u"plan.own_upgrade"_s;
+    case Kind::MigratesFirst:
+        return u"plan.migrates_first"_s;
     case Kind::NodesLeftOut:
         return u"plan.nodes_left_out"_s;
     case Kind::CannotStart:

@@ -40,7 +40,9 @@ struct PlanReason
         ProxyAssumed,
         NodesLeftOut,
         MinimumUnmet,
-        CannotStart, ///< a service that would be stopped
+        OwnUpgrade,    ///< by the user's own command, although the product has a guided one
+        MigratesFirst, ///< or a new version would empty the database
+        CannotStart,   ///< a service that would be stopped
         Downtime,
         AppsReload,
         Repair,           ///< what it copies, and from where

@@ -79,7 +79,8 @@ std::vector<PlanTask> rememberedTasks(const ProcedurePlan &steps)
 std::size_t PlanTask::stepIn(const ProcedurePlan &steps) const
 {
     if (due == Due::AfterBackup) {
-        const auto backup = std::ranges::find(steps.steps, u"backup"_s, &ProcedureStep::id);
+        const auto backup =
+            std::ranges::find_if(steps.steps, [](const auto &step) { return step.traits.has(PlanTrait::BacksUp); });
         return static_cast<std::size_t>(backup - steps.steps.begin()) + 1;
     }
     if (due != Due::FirstStart)
@@ -126,7 +127,7 @@ void rememberTasks(ProcedureRequest &stage, const std::vector<PlanTask> &tasks)
 
 static std::vector<PlanTask> cachedTasks(const ProcedurePlan &steps)
 {
-    if (!steps.procedure.startsWith("upgrade"_L1))
+    if (!steps.kind().isUpgrade())
         return {};
     // The window asks every second, and the data is read from a file.
     thread_local std::pair<ProcedureRequest, std::vector<PlanTask>> last;

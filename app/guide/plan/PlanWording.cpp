@@ -110,7 +110,20 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP(
             "Wording", "The steps assume that the proxy is nginx. If it is not, set proxy.kind in the cluster file.");
     case Kind::NodesLeftOut:
-        return QT_TRANSLATE_NOOP("Wording", "Not restarted, because no other node has the same role: {names}.");
+        return reason.values.contains(u"product"_s)
+                   ? QT_TRANSLATE_NOOP("Wording", "Left out, because they belong to another product: {names}.")
+                   : QT_TRANSLATE_NOOP("Wording", "Not restarted, because no other node stands in for them: {names}. "
+                                                  "Name one to restart it with downtime.");
+    case Kind::OwnUpgrade:
+        return reason.weight == PlanReason::Weight::Refusal
+                   ? QT_TRANSLATE_NOOP("Wording",
+                                       "The nodes cannot go straight to {to} one by one. Plan an upgrade to see why.")
+                   : QT_TRANSLATE_NOOP(
+                         "Wording",
+                         "Maintenance makes no backup and checks no migrations. A guided upgrade to {to} does both.");
+    case Kind::MigratesFirst:
+        return QT_TRANSLATE_NOOP("Wording", "Starting a new version before its migrations would empty the database. "
+                                            "Stop all nodes, make a backup and migrate by hand.");
     case Kind::CannotStart:
         return reason.values.value(u"state"_s) == "masked"_L1
                    ? QT_TRANSLATE_NOOP("Wording", "The service on {node} is masked, so it could not be started again. "
@@ -159,6 +172,14 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP("Wording", "It is unknown whether users are cut off: Rollcall cannot tell whether "
                                             "these nodes stand in for each other.");
     case Kind::Downtime:
+        if (reason.values.contains(u"shared"_s))
+            return reason.values.contains(u"alone"_s)
+                       ? QT_TRANSLATE_NOOP("Wording", "Expect downtime: no other node stands in for {alone}, and more "
+                                                      "than the node runs on these hosts: {shared}.")
+                       : QT_TRANSLATE_NOOP(
+                             "Wording", "Expect downtime, because more than the node runs on these hosts: {shared}.");
+        if (reason.values.contains(u"alone"_s))
+            return QT_TRANSLATE_NOOP("Wording", "Expect downtime: no other node stands in for {alone}.");
         if (reason.values.contains(u"server"_s))
             return QT_TRANSLATE_NOOP("Wording", "Expect downtime: the database {server} has the address of {node}, and "
                                                 "a bundled database stops with its node.");

@@ -11,6 +11,7 @@
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/Disruption.h"
 #include "guide/plan/Failover.h"
+#include "guide/plan/Maintaining.h"
 #include "guide/plan/PlanTrial.h"
 #include "guide/plan/TrialWording.h"
 #include "guide/plan/WorkloadValues.h"
@@ -103,16 +104,16 @@ void addDatabaseVersion(Preparation &made, const ClusterState &state, bool isMin
 /// What only some procedures need of the running cluster. An error refuses the plan.
 Result<void> completeStage(ProcedureRequest &stage, const ClusterState &state)
 {
-    const bool isFailover = stage.procedure == "database-failover"_L1;
+    const bool isFailover = stage.kind().isFailover();
     if (isFailover || state.file->kubernetes) {
         const Result<QMap<QString, QString>> values =
             isFailover ? failoverValues(state, stage.node) : workloadValues(state);
         if (!values)
             return values.error();
         stage.values.insert(values.value());
-    } else if (stage.procedure == "config-repair"_L1 && profileOf(state.file->product).hasSettingsAudit) {
+    } else if (stage.kind().isRepair() && profileOf(state.file->product).hasSettingsAudit) {
         return chooseConfigSource(stage, state);
-    } else if (stage.procedure == "config-change"_L1) {
+    } else if (stage.kind().isReconfiguration()) {
         keepOwnSettings(stage, state);
     }
     return {};
@@ -136,21 +137,19 @@ void announce(Plan &plan, const ProcedurePlan &steps, const ProcedureBook &book,
         addReason(plan, {kind, PlanReason::Weight::Remark, std::move(values)});
     };
     const WorkloadFact *workload = state.file->kubernetes ? workloadOf(state) : nullptr;
-    const bool isAllButOne = steps.strategy == "restart"_L1 || steps.strategy == "reload"_L1;
-    if (isAllButOne)
+    if (steps.traits.has(PlanTrait::AllButOne))
         plan.strategy = PlanInput::Strategy::AllButOne;
     if (steps.hasDowntime() || (workload && workload->stopsAllPods)) {
         const ProcedureBook::Need need = book.needOf(steps.keys);
-        add(PlanReason::Kind::Downtime, {});
+        add(PlanReason::Kind::Downtime, whyDowntime(steps));
         if (need.strategy == "interruption"_L1 && steps.nodes.size() > 1)
             plan.remarks.front().values.insert(u"setting"_s, need.key);
-        if (steps.strategy.startsWith("interruption"_L1))
+        if (steps.traits.has(PlanTrait::Interruption))
             plan.way = PlanInput::Way::Interruption;
     }
-    if (const QStringList seen = book.seenByClients(steps.keys);
-        !seen.isEmpty() && steps.strategy == "one-at-a-time"_L1)
+    if (const QStringList seen = book.seenByClients(steps.keys); !seen.isEmpty() && steps.traits.has(PlanTrait::InTurn))
         add(PlanReason::Kind::AppsReload, {{u"settings"_s, seen.join(u", "_s)}});
-    if (steps.procedure == "config-repair"_L1)
+    if (steps.kind().isRepair())
         add(PlanReason::Kind::Repair, {{u"node"_s, steps.request.node},
                                        {u"source"_s, steps.request.keep},
                                        {u"settings"_s, steps.request.keys.join(u", "_s)}});
@@ -176,7 +175,7 @@ void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const ClusterStat
     for (const TargetStatePtr &target : state.targets) {
         const QString &node = target->settings.name;
         const HostFacts *host = answers.host(node);
-        if (!host || steps.procedure == "remove-node"_L1)
+        if (!host || (steps.kind().change == ProcedureKind::Change::Members && !steps.kind().addsNode()))
             continue;
         const QString load = host->unitFileState.startsWith("masked"_L1) ? u"masked"_s : host->loadState;
         const bool isBroken = load == "masked"_L1 || load == "bad-setting"_L1 || load == "error"_L1 ||
@@ -269,11 +268,6 @@ GuideRules GuideRules::load(const QString &product)
     return {loadUpgradeData(product), ProcedureBook::builtIn(product)};
 }
 
-bool isUpgradeProcedure(const QString &procedure)
-{
-    return procedure == u"upgrade" || procedure == u"upgrade-with-downtime";
-}
-
 std::optional<Version> runningVersion(const PlanInput &input)
 {
     std::optional<Version> lowest;
@@ -297,7 +291,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
 {
     const ProcedureRequest &choices = request.choices;
     PlanInput input = fromCluster(state);
-    input.way = choices.procedure == u"upgrade-with-downtime" ? PlanInput::Way::Interruption : PlanInput::Way::Rolling;
+    input.way = choices.kind().isUpgrade() && !choices.kind().needsPeer ? PlanInput::Way::Interruption
+                                                                        : PlanInput::Way::Rolling;
     input.strategy =
         choices.strategy == u"all-but-one" ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
 
@@ -310,7 +305,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     addSiteValues(made.stage, state, input.facts);
 
     const std::optional<Version> wanted = Version::parse(choices.to);
-    if (wanted && isUpgradeProcedure(choices.procedure) && rules.upgrades) {
+    if (wanted && choices.kind().isUpgrade() && rules.upgrades) {
         const UpgradeData &data = rules.upgrades.value().data;
         input.to = *wanted;
         input.allowsUnknownMajor = request.allowsUnknownMajor;
@@ -347,8 +342,13 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
                              std::ranges::count(made.tasks, u"open-transactions"_s, &PlanTask::id) > 0);
     }
 
+    if (choices.kind().isMaintenance()) {
+        made.stage.to = choices.to;
+        rememberHosts(made.stage, state);
+        judgeOwnUpgrade(made.plan, choices.to, input, rules.upgrades ? &rules.upgrades.value().data : nullptr);
+    }
     made.checks = preflightOf(choices.procedure, state, request.answers, wording, choices.node);
-    if (choices.procedure == "config-repair"_L1)
+    if (choices.kind().isRepair())
         std::erase_if(made.checks, isMendedByRepair);
     made.decision = decisionWith(made.plan, made.checks);
 
@@ -366,26 +366,11 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     if (made.steps->ok()) {
         announce(made.plan, made.steps->value(), rules.book.value(), state);
         remarkOnStoppedNodes(made.plan, made.steps->value(), state);
+        remarkOnReach(made.plan, made.steps->value(), state);
         refuseUnstartable(made.plan, made.steps->value(), state, request.answers);
         made.decision = decisionWith(made.plan, made.checks);
     }
-    if (made.steps->ok() && !state.file->kubernetes && made.steps->value().strategy != "container"_L1) {
-        QStringList alone;
-        bool isProxySeen = false;
-        for (const TargetStatePtr &target : state.targets) {
-            isProxySeen = isProxySeen || !target->facts.software.isEmpty();
-            if (target->settings.isNode() && target->settings.product == made.steps->value().product &&
-                !made.steps->value().nodes.contains(target->settings.name))
-                alone.append(target->settings.name);
-        }
-        if (!isProxySeen && made.file->proxy.kind.isEmpty() && made.stage.procedure != "capture"_L1 &&
-            made.stage.procedure != "database-failover"_L1)
-            made.plan.remarks.push_back({PlanReason::Kind::ProxyAssumed, PlanReason::Weight::Remark, {}});
-        if (!alone.isEmpty())
-            made.plan.remarks.push_back(
-                {PlanReason::Kind::NodesLeftOut, PlanReason::Weight::Remark, {{u"names"_s, alone.join(u", "_s)}}});
-    }
-    const ProcedureStep *download = made.steps->ok() ? made.steps->value().step(u"all.prepare"_s) : nullptr;
+    const ProcedureStep *download = made.steps->ok() ? made.steps->value().step(PlanTrait::Downloads) : nullptr;
     if (download && std::ranges::any_of(download->commands,
                                         [](const ProcedureCommand &each) { return each.run.contains("gpgv "_L1); }))
         made.plan.remarks.push_back(

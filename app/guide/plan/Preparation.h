@@ -58,8 +58,6 @@ struct Preparation
     ProcedureRequest stage;                  ///< that the steps were made from
 };
 
-bool isUpgradeProcedure(const QString &procedure);
-
 /// The lowest version that any node runs. Absent if no node reports one.
 std::optional<Version> runningVersion(const PlanInput &input);
 

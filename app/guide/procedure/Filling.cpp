@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From templates to the steps of one cluster: whom each is about, and every value in its place.
-#include "base/NearestWord.h"
 #include "base/ShellQuoting.h"
 #include "cluster/Operations.h"
 #include "cluster/Pods.h"
+#include "cluster/Roles.h"
 #include "guide/procedure/FirstStart.h"
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
@@ -41,14 +41,15 @@ public:
         plan.title = text(m_procedure.title, {});
         plan.from = m_request.from;
         plan.to = m_request.to;
-        plan.nodes = m_order;
+        plan.nodes = m_nodes.order;
+        plan.traits = m_procedure.traits;
         plan.request = m_request;
-        for (const QString &node : std::as_const(m_order)) // by these, a journal recognises its cluster
+        for (const QString &node : std::as_const(m_nodes.order)) // by these, a journal recognises its cluster
             plan.request.values.insert(node + u".address"_s, m_values->filledText(u"{ip}:{port}"_s, node));
         if (m_procedure.needs.contains(u"keys"_s))
             plan.keys = m_request.keys;
         for (const Part &part : m_procedure.parts) {
-            for (const QStringList &nodes : groupsOf(part))
+            for (const QStringList &nodes : m_nodes.groupsOf(part))
                 addSteps(part, nodes);
         }
         if (!m_request.undo.isEmpty())
@@ -71,47 +72,11 @@ private:
     /// Who takes part, and whether all that is needed is there.
     Result<void> prepare()
     {
-        QStringList known;
-        for (int i = 0; i < m_file.targetCount(); ++i) {
-            const TargetSettings settings = m_file.settings(TargetId{i});
-            if (m_file.kubernetes ? settings.isWorkload : settings.isNode() && settings.product == m_book.product) {
-                known.append(settings.name);
-                m_settings.insert(settings.name, settings);
-            }
-        }
-        const QString named = m_procedure.needs.contains(u"node"_s) ? m_request.node : QString();
-        for (const QString &name : QStringList(m_request.order + QStringList{m_request.keep, named})) {
-            if (!name.isEmpty() && !known.contains(name))
-                return refusal("procedure.node", u"the cluster file has no %1 node %2%3"_s.arg(
-                                                     m_book.product, name, didYouMean(name, known)));
-        }
-        m_order = m_request.order;
-        m_order.removeDuplicates();
-        for (const QString &name : std::as_const(known)) {
-            if (!m_order.contains(name))
-                m_order.append(name);
-        }
-        // The only node of a role cannot restart without downtime, but the others still can.
-        const auto isAlone = [this](const QString &name) {
-            return std::ranges::count(std::as_const(m_settings), m_settings.value(name).role, &TargetSettings::role) ==
-                   1;
-        };
-        if (m_procedure.id == "restart"_L1 && !std::ranges::all_of(m_order, isAlone))
-            m_order.removeIf(isAlone);
-        if (!named.isEmpty() && !m_order.contains(named))
-            return refusal("procedure.node",
-                           u"%1 is the only node of its role, so it cannot restart without downtime"_s.arg(named));
-        if (m_order.size() < m_procedure.leastNodes)
-            return refusal(
-                "procedure.node",
-                u"this takes %1 nodes at least, and there are %2"_s.arg(m_procedure.leastNodes).arg(m_order.size()));
-        const QString &usual = m_procedure.strategy == "one-at-a-time"_L1 ? m_order.front() : m_order.back();
-        m_kept = m_request.keep.isEmpty() ? usual : m_request.keep;
-        if (hasPart(Part::For::Kept)) {
-            m_order.removeAll(m_kept);
-            m_order.append(m_kept);
-        }
-        m_values.emplace(m_book, m_file, m_request, m_settings, m_order, m_kept);
+        Result<PlanNodes> nodes = PlanNodes::choose(m_book.product, m_procedure, m_file, m_request);
+        if (!nodes)
+            return nodes.error();
+        m_nodes = std::move(nodes).value();
+        m_values.emplace(m_book, m_file, m_request, m_nodes);
         return checkNeeds();
     }
 
@@ -128,61 +93,7 @@ private:
                                                   : need == "node"_L1 ? u"which node it is about has to be said"_s
                                                                       : u"a version is missing or is none"_s);
         }
-        return {};
-    }
-
-    bool hasPart(Part::For who) const { return std::ranges::count(m_procedure.parts, who, &Part::who) > 0; }
-
-    QStringList groupOf(const Part &part) const
-    {
-        QStringList nodes;
-        for (const QString &name : m_order) {
-            if (part.role.isEmpty() || m_settings[name].role == part.role)
-                nodes.append(name);
-        }
-        return nodes;
-    }
-
-    QStringList withoutUpgraded(QStringList nodes) const
-    {
-        nodes.removeIf([this](const QString &name) { return m_request.values.contains(name + u".isUpgraded"_s); });
-        return nodes;
-    }
-
-    /// The nodes for each time that the part is done.
-    QList<QStringList> groupsOf(const Part &part) const
-    {
-        QStringList nodes = groupOf(part);
-        QList<QStringList> groups;
-        switch (part.who) {
-        case Part::For::Cluster:
-            return {QStringList()};
-        case Part::For::Each:
-            for (const QString &name : withoutUpgraded(nodes))
-                groups.append(QStringList{name});
-            return groups;
-        case Part::For::All:
-            break;
-        case Part::For::First:
-            nodes = nodes.mid(0, 1);
-            break;
-        case Part::For::Rest:
-            nodes = nodes.mid(1);
-            break;
-        case Part::For::Others:
-            nodes.removeAll(m_kept);
-            break;
-        case Part::For::Kept:
-            nodes = {m_kept};
-            break;
-        case Part::For::Named:
-            nodes = {m_request.node};
-            break;
-        case Part::For::Present:
-            nodes.removeAll(m_request.node);
-            break;
-        }
-        return nodes.isEmpty() ? groups : QList<QStringList>{nodes};
+        return checkOwnCommand(m_request.values.value(u"command"_s));
     }
 
     void addSteps(const Part &part, const QStringList &nodes)
@@ -197,7 +108,7 @@ private:
                 fault("procedure.node", u"there are too many nodes for this"_s);
                 return;
             }
-            if (isMeant(m_book.steps.at(name).when, nodes.value(0, m_order.front())))
+            if (isMeant(m_book.steps.at(name).when, nodes.value(0, m_nodes.order.front())))
                 addStep(name, variantOf(name, nodes), nodes, isWork ? m_round : 0);
         }
     }
@@ -206,7 +117,7 @@ private:
     {
         const StepTemplate &usual = m_book.steps.at(name);
         const auto variant = std::ranges::find_if(usual.variants, [&](const StepTemplate &each) {
-            return isMeant(each.when, nodes.value(0, m_order.front()));
+            return isMeant(each.when, nodes.value(0, m_nodes.order.front()));
         });
         return variant == usual.variants.end() ? usual : *variant;
     }
@@ -223,11 +134,17 @@ private:
                            .drained = forward.drained,
                            .worked = forward.worked,
                            .request = text(ofLines(&Operations::Line::request, from.backCommands, nodes), nodes)};
+        step.isByHand = forward.isByHand;
+        for (const PlanTrait kept :
+             {PlanTrait::Starts, PlanTrait::Downloads, PlanTrait::ReplacesPods, PlanTrait::CutsOff}) {
+            if (forward.traits.has(kept))
+                step.traits.add(kept);
+        }
         if (!forward.back.lost.isEmpty())
             step.why = forward.back.text;
         step.entry = gates(from.backEntry, step.id + u".before"_s, nodes);
         for (Gate &gate : step.entry) { // on the way back, it is another step that drains
-            const QString group = groupName(nodes);
+            const QString group = m_nodes.groupName(nodes);
             gate.sinceStep = !gate.sinceStep.isEmpty() && m_request.undo.contains(QString(group + u".undrain"_s))
                                  ? QString(group + u".undo-undrain"_s)
                                  : QString();
@@ -266,12 +183,13 @@ private:
         }
         // A second attempt finds the schema migrated already, but still changes passwords.
         if ((asks || m_request.values.contains(u"hasLosses"_s)) && m_book.steps.contains(u"passwords"_s))
-            addSteps({.role = {}, .steps = {u"passwords"_s}}, {});
-        QStringList present = withoutUpgraded(m_order); // a node that was being added is gone again
-        if (hasPart(Part::For::Present))
+            addSteps({.steps = {u"passwords"_s}}, {});
+        QStringList present = m_nodes.withoutUpgraded(m_nodes.order); // a node that was being added is gone again
+        if (m_request.kind().addsNode())
             present.removeAll(m_request.node);
         if (m_book.steps.contains(u"verify-back"_s))
-            addStep(u"verify-back"_s, variantOf(u"verify-back"_s, {}), present == m_order ? QStringList() : present, 0);
+            addStep(u"verify-back"_s, variantOf(u"verify-back"_s, {}),
+                    present == m_nodes.order ? QStringList() : present, 0);
         for (ProcedureStep &step : m_steps)
             step.isMixed = isMixed;
         const bool isUpgrade = m_procedure.needs.contains(u"to"_s);
@@ -285,11 +203,11 @@ private:
 
     void addStep(const QString &name, const StepTemplate &from, const QStringList &nodes, int round)
     {
-        const QStringList touched = nodes.isEmpty() ? m_order : nodes;
+        const QStringList touched = nodes.isEmpty() ? m_nodes.order : nodes;
         for (const QString &effect : from.begins)
             m_effects[effect].unite(QSet<QString>(touched.begin(), touched.end()));
         ProcedureStep step;
-        step.id = nodes.isEmpty() ? name : groupName(nodes) + u'.' + name;
+        step.id = nodes.isEmpty() ? name : m_nodes.groupName(nodes) + u'.' + name;
         if (!m_ids.insert(step.id).second)
             fault("procedure.node", u"two steps would have the same id: %1"_s.arg(step.id));
         step.nodes = nodes;
@@ -309,6 +227,10 @@ private:
         step.drained = inOrder(m_effects[u"drain"_s] + m_effects[u"work"_s]);
         step.worked = inOrder(m_effects[u"work"_s]);
         step.isMixed = !m_request.to.isEmpty() && !m_effects[u"mix"_s].isEmpty();
+        step.isByHand = from.isByHand;
+        step.traits = from.traits;
+        if (cutsOff(step))
+            step.traits.add(PlanTrait::CutsOff);
         step.settles = earlier(from.settles, touched);
         step.covers = earlier(from.covers, touched);
         if (!from.commands.empty() && step.commands.empty() && step.request.isEmpty())
@@ -325,18 +247,18 @@ private:
             m_effects[effect].subtract(QSet<QString>(touched.begin(), touched.end()));
     }
 
-    /// Short, however many there are.
-    QString groupName(const QStringList &nodes) const
+    /// Whether users lose something during the step, although not all nodes are away.
+    bool cutsOff(const ProcedureStep &step) const
     {
-        if (nodes.size() == 1)
-            return nodes.front();
-        return nodes.size() == m_order.size() ? u"all"_s : nodes.contains(m_order.front()) ? u"others"_s : u"rest"_s;
+        return step.drained.size() < m_nodes.order.size() && std::ranges::any_of(step.worked, [&](const QString &node) {
+                   return !m_nodes.hasPeer(node, step.drained) || m_request.values.contains(node + u".carries"_s);
+               });
     }
 
     QStringList inOrder(const QSet<QString> &names) const
     {
         QStringList list;
-        std::copy_if(m_order.begin(), m_order.end(), std::back_inserter(list),
+        std::copy_if(m_nodes.order.begin(), m_nodes.order.end(), std::back_inserter(list),
                      [&names](const QString &name) { return names.contains(name); });
         return list;
     }
@@ -356,24 +278,24 @@ private:
 
     QStringList within(Scope scope, const QStringList &nodes) const
     {
-        if (scope == Scope::Own && nodes.size() == 1 && m_order.contains(nodes.front()))
+        if (scope == Scope::Own && nodes.size() == 1 && m_nodes.order.contains(nodes.front()))
             return nodes;
-        const QStringList own = nodes.isEmpty() ? m_order : nodes;
+        const QStringList own = nodes.isEmpty() ? m_nodes.order : nodes;
         if (scope == Scope::First)
             return own.mid(0, 1);
         if (scope == Scope::WithSource)
-            return own.contains(m_kept) ? own : QStringList(own + QStringList{m_kept});
+            return own.contains(m_nodes.kept) ? own : QStringList(own + QStringList{m_nodes.kept});
         const QSet<QString> away = m_effects.value(u"drain"_s) + m_effects.value(u"work"_s);
         const QSet<QString> changed = m_effects.value(u"mix"_s) + QSet<QString>(own.begin(), own.end());
-        const QString role = m_settings[own.front()].role;
+        const TargetSettings &first = m_nodes[own.front()];
         QStringList result;
-        for (const QString &name : m_order) {
+        for (const QString &name : m_nodes.order) {
             const bool isIn = scope == Scope::All       ? true
                               : scope == Scope::Own     ? own.contains(name)
                               : scope == Scope::Others  ? !own.contains(name)
                               : scope == Scope::Serving ? !away.contains(name)
-                              : scope == Scope::Peers ? !away.contains(name) && m_settings.constFind(name)->role == role
-                                                      : changed.contains(name);
+                              : scope == Scope::Peers   ? !away.contains(name) && standsIn(m_nodes[name], first)
+                                                        : changed.contains(name);
             if (isIn)
                 result.append(name);
         }
@@ -385,7 +307,7 @@ private:
         std::vector<Gate> made;
         for (const GateTemplate &each : from) {
             const auto isFor = [&](const QString &node) { return isMeant(each.when, node); };
-            if (std::ranges::none_of(nodes.isEmpty() ? m_order : nodes, isFor) ||
+            if (std::ranges::none_of(nodes.isEmpty() ? m_nodes.order : nodes, isFor) ||
                 (!each.since.isEmpty() && lastOf(each.since, nodes).isEmpty()))
                 continue;
             Gate gate;
@@ -403,14 +325,13 @@ private:
                     gate.nodes.removeIf([&](const QString &node) {
                         return m_effects[u"work"_s].contains(node) && !nodes.contains(node);
                     });
-                if (gate.nodes.isEmpty() && each.of == Scope::Peers)
-                    fault("procedure.node",
-                          u"%1 is the only node with its role, so it cannot be restarted without downtime"_s.arg(
-                              nodes.join(u", "_s)));
+                if (each.kind == GateKind::InProxy || each.kind == GateKind::OutOfProxy ||
+                    each.kind == GateKind::UsersServed)
+                    gate.nodes.removeIf([this](const QString &node) { return !nodeRole(m_nodes[node]).servesUsers; });
                 if (gate.nodes.isEmpty())
                     continue; // nobody is left whom it could be about
             }
-            const QString first = nodes.isEmpty() ? m_order.front() : nodes.front();
+            const QString first = nodes.isEmpty() ? m_nodes.order.front() : nodes.front();
             gate.expected = m_values->filledText(each.expected, first);
             gate.proof = each.proof;
             gate.isProvenByRun = each.isProvenByRun;
@@ -444,9 +365,8 @@ private:
             return {};
         if (command.operation.isEmpty())
             return {{command.on, command.run}};
-        const Operations &of = command.operation.startsWith("proxy."_L1)
-                                   ? m_values->proxy()
-                                   : Operations::ofService(m_settings[node].install);
+        const Operations &of = command.operation.startsWith("proxy."_L1) ? m_values->proxy()
+                                                                         : Operations::ofService(m_nodes[node].install);
         if (const auto found = of.changing.find(command.operation.section(u'.', 1)); found != of.changing.end())
             return found->second;
         fault("procedure.install", u"%1: this procedure cannot be done with %2 yet: there is no command for %3"_s.arg(
@@ -458,7 +378,7 @@ private:
     QString ofLines(QString Operations::Line::*key, const std::vector<CommandTemplate> &from, const QStringList &nodes)
     {
         for (const CommandTemplate &command : from) {
-            for (const Operations::Line &line : linesOf(command, nodes.value(0, m_order.front()))) {
+            for (const Operations::Line &line : linesOf(command, nodes.value(0, m_nodes.order.front()))) {
                 if (!(line.*key).isEmpty())
                     return line.*key;
             }
@@ -509,7 +429,8 @@ private:
     bool isMeant(const QMap<QString, QStringList> &when, const QString &node) const
     {
         for (auto it = when.begin(); it != when.end(); ++it) {
-            if (!it->contains(m_values->value(it.key(), node)))
+            const QString value = m_values->value(it.key(), node);
+            if (!it->contains(value) && (value.isEmpty() || !it->contains("*"_L1)))
                 return false;
         }
         return true;
@@ -529,7 +450,9 @@ private:
     /// Empty: a value is missing.
     QString filled(const QString &line, bool isOptional, const QString &node)
     {
-        const QString run = withKubectl(withCompose(m_values->withMerge(line, node), m_settings[node].install), m_file);
+        if (line == "{command}"_L1) // the user's own, which is no word of ours
+            return m_request.values.value(u"command"_s);
+        const QString run = withKubectl(withCompose(m_values->withMerge(line, node), m_nodes[node].install), m_file);
         for (const QString &name : placeholdersIn(run)) {
             // Empty is a value for those that may be a part of a word; a missing one is null.
             if (!m_values->value(name, node).isNull())
@@ -551,14 +474,14 @@ private:
     GuideText text(const QString &from, const QStringList &nodes) const
     {
         GuideText made{.text = from};
-        const QString first = nodes.isEmpty() ? m_order.front() : nodes.front();
+        const QString first = nodes.isEmpty() ? m_nodes.order.front() : nodes.front();
         for (const QString &name : placeholdersIn(from)) {
             if (name == "nodes"_L1)
-                made.values.insert(name, namesValue(nodes.isEmpty() ? m_order : nodes));
+                made.values.insert(name, namesValue(nodes.isEmpty() ? m_nodes.order : nodes));
             else if (name == "others"_L1)
                 made.values.insert(name, namesValue(within(Scope::Others, nodes)));
             else if (name == "serving"_L1)
-                made.values.insert(name, namesValue(within(Scope::Serving, nodes)));
+                made.values.insert(name, namesValue(within(Scope::Peers, nodes)));
             else if (name == "places"_L1)
                 made.values.insert(name, placesOf(within(Scope::Own, nodes)));
             else if (name == "keys"_L1)
@@ -573,9 +496,7 @@ private:
     const ProcedureTemplate &m_procedure;
     const ClusterFile &m_file;
     const ProcedureRequest &m_request;
-    QMap<QString, TargetSettings> m_settings; ///< by name
-    QStringList m_order;
-    QString m_kept;
+    PlanNodes m_nodes;
     std::optional<PlanValues> m_values; ///< once the order is known
     std::vector<ProcedureStep> m_steps;
     QStringList m_names; ///< of their templates

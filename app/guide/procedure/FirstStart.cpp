@@ -17,12 +17,7 @@ constexpr auto TriedKey = "triedMigrations"_L1;
 
 const ProcedureStep *stepIn(const ProcedurePlan &plan)
 {
-    static const QStringList starts{u"start"_s, u"roll"_s, u"scale-up"_s};
-    const auto first = std::ranges::find_if(plan.steps, [](const ProcedureStep &step) {
-        // A package starts the server as soon as it is installed.
-        return starts.contains(step.name()) || (step.name() == "replace"_L1 && step.isMixed);
-    });
-    return first == plan.steps.end() || !plan.procedure.startsWith("upgrade"_L1) ? nullptr : &*first;
+    return plan.kind().isUpgrade() ? plan.step(PlanTrait::Migrates) : nullptr;
 }
 
 void remember(ProcedureRequest &stage, const ClusterState &cluster, const std::optional<TrialResult> &trial,

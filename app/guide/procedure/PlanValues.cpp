@@ -5,6 +5,7 @@
 #include "base/ShellQuoting.h"
 #include "cluster/ClusterKeys.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "guide/gates/OwnSettings.h"
 #include "redaction/Redaction.h"
 
@@ -120,19 +121,29 @@ QString replicaName(const QString &server)
     return server.toLower().replace(Other, u"_"_s).left(50); // a slot's name has 63 characters, and ends in the time
 }
 
+Result<void> checkOwnCommand(const QString &command)
+{
+    constexpr qsizetype Longest = 1000;
+    static const QRegularExpression Unseen(uR"([\p{C}\p{Zl}\p{Zp}])"_s);
+    if (command.size() > Longest || command.contains(Unseen))
+        return Error{
+            u"procedure.value"_s,
+            u"the command must be one line of up to 1000 visible characters; put a longer one into a script on the nodes"_s};
+    if (!command.isEmpty() && Redaction().text(command) != command)
+        return Error{
+            u"procedure.value"_s,
+            u"the command seems to contain a secret, which the journal would keep; put it into a script on the nodes"_s};
+    return {};
+}
+
 bool isConfigInDatabase(const ClusterFile &file, const ProcedureRequest &request)
 {
     return request.isConfigInDatabase || file.settings(TargetId{0}).install.config == u"database";
 }
 
 PlanValues::PlanValues(const Book &book, const ClusterFile &file, const ProcedureRequest &request,
-                       QMap<QString, TargetSettings> settings, QStringList order, QString kept)
-    : m_book(book),
-      m_file(file),
-      m_request(request),
-      m_settings(std::move(settings)),
-      m_order(std::move(order)),
-      m_kept(std::move(kept))
+                       const PlanNodes &nodes)
+    : m_book(book), m_file(file), m_request(request), m_nodes(nodes)
 {}
 
 const Operations &PlanValues::proxy() const
@@ -143,7 +154,7 @@ const Operations &PlanValues::proxy() const
 
 QString PlanValues::sourceFor(const QString &node) const
 {
-    return m_kept == node ? value(u"peer"_s, node, 0) : m_kept;
+    return m_nodes.kept == node ? value(u"peer"_s, node, 0) : m_nodes.kept;
 }
 
 QString PlanValues::withMerge(QString command, const QString &node) const
@@ -172,9 +183,11 @@ QString PlanValues::value(const QString &name, const QString &node, int depth) c
         if (const auto own = m_request.values.find(key); own != m_request.values.end())
             return own->isNull() ? u""_s : *own;
     }
-    if (QString own = ofNode(name, m_settings.value(node)); !own.isNull())
+    if (QString own = ofNode(name, m_nodes.settings.value(node)); !own.isNull())
         return own;
     if (QString own = ofRequest(name, node); !own.isNull())
+        return own;
+    if (QString own = ofRole(name, node); !own.isNull())
         return own;
     if (proxy().values.contains(name))
         return m_file.proxy.values.value(name, filledText(proxy().values.value(name), node));
@@ -198,13 +211,13 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
         return isShared || own.contains(u';') || own.contains(u' ') ? QString() : own;
     }
     if (name == "trafficPorts"_L1)
-        return trafficPortsOf(node, port, m_settings).join(u'/');
+        return trafficPortsOf(node, port, m_nodes.settings).join(u'/');
     if (name == "upstream"_L1 || name == "upstreamPattern"_L1) {
         const QString written = ofNode(u"proxyName"_s, node);
         const bool isPattern = name != "upstream"_L1;
         if (written.isEmpty())
             return isPattern ? QString(value(u"ipPattern"_s, node.name) + u':' +
-                                       anyOfPattern(trafficPortsOf(node, port, m_settings)))
+                                       anyOfPattern(trafficPortsOf(node, port, m_nodes.settings)))
                              : filledText(u"{ip}:{port}"_s, node.name);
         // It becomes part of a sed script.
         static const QRegularExpression Address(uR"(\A[][\w.:-]+\z)"_s);
@@ -213,7 +226,7 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
             return {};
         QString pattern = QString(written).replace(Special, uR"(\\1)"_s);
         if (const int named = written.section(u':', -1).toInt(); named > 0 && written.contains(u':'))
-            pattern = pattern.section(u':', 0, -2) + u':' + anyOfPattern(trafficPortsOf(node, named, m_settings));
+            pattern = pattern.section(u':', 0, -2) + u':' + anyOfPattern(trafficPortsOf(node, named, m_nodes.settings));
         return isPattern ? pattern : written;
     }
     for (const auto &[key, written] :
@@ -276,7 +289,8 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
             return replicaName(server.name);
     }
     if (name == "databaseIn"_L1) {
-        const bool isBeside = m_order.size() == 1 && m_file.ssh.database.isEmpty() && m_file.database.servers.empty();
+        const bool isBeside =
+            m_nodes.order.size() == 1 && m_file.ssh.database.isEmpty() && m_file.database.servers.empty();
         return isBeside && value(u"install"_s, node) == u"compose" ? u"compose"_s : u"host"_s;
     }
     if (name == "hasProxy"_L1)
@@ -288,8 +302,10 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     if (name == "rehashesPasswords"_L1)
         return answer(m_request.from.section(u'.', 0, 0).toInt() < 11 &&
                       m_request.to.section(u'.', 0, 0).toInt() >= 11);
+    if (name == "hasOwnWork"_L1) // as opposed to a mere reboot
+        return answer(m_request.values.contains(u"command"_s) || value(u"reboots"_s, node) != "yes"_L1);
     if (name == "isFirst"_L1)
-        return answer(node == m_order.front());
+        return answer(node == m_nodes.order.front());
     if (name == "cluster"_L1)
         return m_file.name;
     if (name == "publicUrl"_L1)
@@ -298,20 +314,31 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
         return isConfigInDatabase(m_file, m_request) ? u"database"_s : u"file"_s;
     if (name == "isHashed"_L1)
         return answer(std::ranges::any_of(
-            m_request.keys, [this](const QString &key) { return isComparable(key, m_order.size() > 1); }));
+            m_request.keys, [this](const QString &key) { return isComparable(key, m_nodes.order.size() > 1); }));
     if (name == "sourcePath"_L1)
         return value(u"installPath"_s, sourceFor(node), 0);
     if (name == "peer"_L1) {
-        const auto peer =
-            std::find_if(m_order.begin(), m_order.end(), [&node](const QString &other) { return other != node; });
-        return peer == m_order.end() ? QString() : *peer;
+        const auto peer = std::find_if(m_nodes.order.begin(), m_nodes.order.end(),
+                                       [&node](const QString &other) { return other != node; });
+        return peer == m_nodes.order.end() ? QString() : *peer;
     }
     return ofConfiguration(name, node);
 }
 
+QString PlanValues::ofRole(const QString &name, const QString &node) const
+{
+    if (!m_nodes.settings.contains(node))
+        return {};
+    if (name == "servesUsers"_L1)
+        return servesUsers(m_nodes[node]) ? u"yes"_s : u"no"_s;
+    if (name == "hasPeer"_L1)
+        return m_nodes.hasPeer(node) ? u"yes"_s : u"no"_s;
+    return name == "role"_L1 ? m_nodes[node].role : QString();
+}
+
 QString PlanValues::ofConfiguration(const QString &name, const QString &node) const
 {
-    const bool isRepair = m_request.procedure == "config-repair"_L1;
+    const bool isRepair = m_request.kind().isRepair();
     if (name == "isRepair"_L1)
         return isRepair ? u"yes"_s : u"no"_s;
     if (name == "strategy"_L1)
@@ -323,7 +350,8 @@ QString PlanValues::ofConfiguration(const QString &name, const QString &node) co
                    ? u"yes"_s
                    : u"no"_s;
     if (name == "isEdited"_L1) // by hand; the other nodes get their settings from the source
-        return !isRepair && (node == m_kept || std::ranges::any_of(m_request.keys, mayBeOwn)) ? u"yes"_s : u"no"_s;
+        return !isRepair && (node == m_nodes.kept || std::ranges::any_of(m_request.keys, mayBeOwn)) ? u"yes"_s
+                                                                                                    : u"no"_s;
     if (name == "source"_L1)
         return sourceFor(node);
     if (name == "namedSettings"_L1)

@@ -3,21 +3,22 @@
 #pragma once
 
 #include "cluster/Operations.h"
-#include "guide/procedure/Templates.h"
+#include "guide/procedure/PlanNodes.h"
 
 namespace rollcall::procedures {
 
 bool isConfigInDatabase(const ClusterFile &file, const ProcedureRequest &request);
 /// What a rebuilt database server calls itself and its replication slot.
 QString replicaName(const QString &server);
+/// `procedure.value` unless the user's own command can be shown as it is, and kept in a journal.
+Result<void> checkOwnCommand(const QString &command);
 
 /// What the names in braces stand for in one plan: the request's value, else the cluster file's, else the usual one.
 class PlanValues
 {
 public:
-    /// The references must outlive this object. `settings` are by name, `kept` is the node that goes on serving.
-    PlanValues(const Book &book, const ClusterFile &file, const ProcedureRequest &request,
-               QMap<QString, TargetSettings> settings, QStringList order, QString kept);
+    /// The references must outlive this object.
+    PlanValues(const Book &book, const ClusterFile &file, const ProcedureRequest &request, const PlanNodes &nodes);
 
     /// Null: not known.
     QString value(const QString &name, const QString &node, int depth = 0) const;
@@ -32,14 +33,13 @@ public:
 private:
     QString ofNode(const QString &name, const TargetSettings &node) const;
     QString ofRequest(const QString &name, const QString &node) const;
+    QString ofRole(const QString &name, const QString &node) const;
     QString ofConfiguration(const QString &name, const QString &node) const;
 
     const Book &m_book;
     const ClusterFile &m_file;
     const ProcedureRequest &m_request;
-    QMap<QString, TargetSettings> m_settings;
-    QStringList m_order;
-    QString m_kept;
+    const PlanNodes &m_nodes;
 };
 
 } // namespace rollcall::procedures

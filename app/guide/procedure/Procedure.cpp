@@ -3,22 +3,17 @@
 #include "guide/procedure/Procedure.h"
 
 #include "base/JsonReading.h"
+#include "guide/procedure/BookFiles.h"
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
 #include "guide/soak/Aside.h"
 #include "health/state/SiteShape.h"
+#include <QJsonDocument>
 
 #include <QDir>
 #include <QFile>
 #include <QJsonArray>
 #include <algorithm>
-
-// Outside every namespace, because the macro declares a function: a static library's resources are not registered by
-// themselves.
-static void registerProcedures()
-{
-    Q_INIT_RESOURCE(procedures);
-}
 
 namespace rollcall {
 
@@ -33,16 +28,6 @@ namespace {
 
 constexpr qsizetype MostSteps = 20'000;
 constexpr qsizetype MostInStep = 10'000;
-
-QString folder()
-{
-    static const bool isRegistered = [] {
-        registerProcedures();
-        return true;
-    }();
-    Q_UNUSED(isRegistered)
-    return u":/procedures"_s;
-}
 
 QJsonArray toJson(const std::vector<ProcedureCommand> &commands)
 {
@@ -99,6 +84,9 @@ QJsonObject toJson(const ProcedureStep &step)
     addNames(u"covers"_s, step.covers);
     addNames(u"drained"_s, step.drained);
     addNames(u"worked"_s, step.worked);
+    addNames(u"traits"_s, step.traits.names());
+    if (step.isByHand)
+        object.insert(u"byHand"_s, true);
     if (!step.commands.empty())
         object.insert(u"commands"_s, toJson(step.commands));
     if (!step.back.commands.empty())
@@ -148,6 +136,7 @@ public:
         plan.to = object.value("to"_L1).toString();
         plan.nodes = names(object, "nodes"_L1);
         plan.keys = names(object, "keys"_L1);
+        plan.traits = PlanTraits::fromNames(names(object, "traits"_L1));
         const QJsonArray steps = object.value("steps"_L1).toArray();
         expect(!steps.isEmpty() && steps.size() <= MostSteps);
         for (const auto &each : steps) {
@@ -270,6 +259,8 @@ private:
         step.covers = names(object, "covers"_L1);
         step.drained = names(object, "drained"_L1);
         step.worked = names(object, "worked"_L1);
+        step.traits = PlanTraits::fromNames(names(object, "traits"_L1));
+        step.isByHand = object.value("byHand"_L1).toBool();
         step.source = object.value("source"_L1).toString();
         step.isSoak = object.value("soak"_L1).toBool();
         step.isMixed = object.value("mixed"_L1).toBool();
@@ -332,6 +323,12 @@ const ProcedureStep *ProcedurePlan::step(const QString &id) const
     return found == steps.end() ? nullptr : &*found;
 }
 
+const ProcedureStep *ProcedurePlan::step(PlanTrait trait) const
+{
+    const auto found = std::ranges::find_if(steps, [trait](const auto &each) { return each.traits.has(trait); });
+    return found == steps.end() ? nullptr : &*found;
+}
+
 const Gate *ProcedurePlan::gate(const QString &id) const
 {
     for (const ProcedureStep &step : steps) {
@@ -364,6 +361,7 @@ QJsonObject ProcedurePlan::toJson() const
             {u"to"_s, to},
             {u"nodes"_s, QJsonArray::fromStringList(nodes)},
             {u"keys"_s, QJsonArray::fromStringList(keys)},
+            {u"traits"_s, QJsonArray::fromStringList(traits.names())},
             {u"steps"_s, list},
             {u"request"_s, rollcall::toJson(request)}};
 }
@@ -379,7 +377,7 @@ Result<ProcedurePlan> ProcedurePlan::fromJson(const QJsonObject &object)
 QStringList ProcedureBook::builtInProducts()
 {
     QStringList products;
-    const QStringList files = QDir(folder()).entryList({u"*.json"_s}, QDir::Files, QDir::Name);
+    const QStringList files = QDir(procedures::bookFolder()).entryList({u"*.json"_s}, QDir::Files, QDir::Name);
     for (const QString &file : files)
         products.append(file.chopped(5));
     return products;
@@ -387,15 +385,14 @@ QStringList ProcedureBook::builtInProducts()
 
 Result<ProcedureBook> ProcedureBook::builtIn(const QString &product)
 {
-    const QString name = (builtInProducts().contains(product) ? product : u"generic"_s) + u".json"_s;
-    QFile file(folder() + u'/' + name);
-    if (!ClusterFile::products().contains(product) || !file.open(QFile::ReadOnly))
+    if (!ClusterFile::products().contains(product))
         return Error{u"procedure.none"_s, u"there are no procedures for %1 yet"_s.arg(product)};
-    Result<procedures::Book> book = procedures::readBook(file.readAll(), name);
-    if (!book)
-        return book.error();
-    book.value().product = product;
-    return ProcedureBook(std::make_shared<const Private>(Private{std::move(book).value()}));
+    const QString name = product + u".json"_s;
+    QFile file(procedures::bookFolder() + u'/' + name);
+    const bool hasOwn = product != procedures::genericBook()[u"product"].toString() && file.open(QFile::ReadOnly);
+    return parse(hasOwn ? file.readAll()
+                        : QJsonDocument(QJsonObject{{u"schema"_s, Schema}, {u"product"_s, product}}).toJson(),
+                 name);
 }
 
 Result<ProcedureBook> ProcedureBook::parse(const QByteArray &json, const QString &fileName)
@@ -414,9 +411,10 @@ const QString &ProcedureBook::product() const
 QStringList ProcedureBook::procedures() const
 {
     QStringList names;
-    for (const auto &procedure : d->book.procedures)
-        names.append(procedure.id);
-    names.removeDuplicates();
+    for (const ProcedureKind &kind : ProcedureKind::all()) {
+        if (!strategies(kind.id).isEmpty())
+            names.append(kind.id);
+    }
     return names;
 }
 
@@ -467,7 +465,7 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
     const bool needsNoRestart =
         procedures::isConfigInDatabase(file, request) && needOf(request.keys).strategy == "reload"_L1;
     const bool isUsual = !request.keys.isEmpty() && (!request.strategy.isEmpty() || needsNoRestart);
-    if (file.kubernetes && request.procedure == "restart"_L1 && request.strategy == "one"_L1)
+    if (file.kubernetes && request.kind().isForPods && request.strategy == "one"_L1)
         return Error{u"procedure.install"_s, u"on Kubernetes, only a restart of all pods is guided"_s};
     // A proxy that is the only way to the server has to stay up, as it does for a container.
     const bool keepsProxy = isOnlyBehindProxy(file) && request.keys.isEmpty();
@@ -484,10 +482,10 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
     if (kind == InstallSettings::Kind::Kubernetes)
         return Error{u"procedure.install"_s,
                      u"add the key kubernetes to the cluster file, so that the pods can be followed"_s};
-    if (file.nodes.size() == 1 && request.procedure == "upgrade"_L1)
+    if (file.nodes.size() == 1 && request.kind().isRollingUpgrade())
         return Error{u"procedure.node"_s, u"a rolling upgrade takes 2 nodes at least; use upgrade-with-downtime"_s};
     ProcedureRequest resolved = request;
-    if (request.procedure == "config-change"_L1) {
+    if (request.kind().isReconfiguration()) {
         const Result<QString> strategy =
             changeStrategy(request.strategy, needOf(request.keys), procedures::isConfigInDatabase(file, request));
         if (!strategy)

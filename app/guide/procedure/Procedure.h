@@ -5,6 +5,8 @@
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
 #include "guide/gates/Gate.h"
+#include "guide/procedure/PlanTraits.h"
+#include "guide/procedure/ProcedureKind.h"
 
 #include <QMap>
 #include <QStringList>
@@ -56,6 +58,8 @@ struct ProcedureStep
     QStringList worked = {};  ///< stopped, changed, started
     bool isMixed = false;     ///< two versions may run at the same time
     GuideText request = {};   ///< to send to whoever runs the proxy; empty: none
+    PlanTraits traits = {};
+    bool isByHand = false; ///< Rollcall shows its commands, but never runs them
 
     /// The id without its nodes: `stop`.
     QString name() const { return id.section(u'.', -1); }
@@ -79,6 +83,8 @@ struct ProcedureRequest
     /// alone as `app2.ip`.
     QMap<QString, QString> values = {};
     QStringList undo = {}; ///< ids of steps: the plan is their way back, in this order
+
+    const ProcedureKind &kind() const { return ProcedureKind::of(procedure); }
     bool operator==(const ProcedureRequest &) const = default;
 };
 
@@ -96,13 +102,22 @@ struct ProcedurePlan
     QStringList keys = {};  ///< config-change: the settings that change
     std::vector<ProcedureStep> steps;
     ProcedureRequest request = {}; ///< what it was made for: the same program makes the same plan of it again
+    PlanTraits traits = {};
 
+    /// A rollback has none; its `request` has that of what it undoes.
+    const ProcedureKind &kind() const { return ProcedureKind::of(procedure); }
+    bool isRollback() const { return !request.undo.isEmpty(); }
     const ProcedureStep *step(const QString &id) const;
+    /// The first with this trait; null if there is none.
+    const ProcedureStep *step(PlanTrait trait) const;
     const Gate *gate(const QString &id) const;
-    /// Whether no node serves during this step, or during any.
-    bool isDowntime(const ProcedureStep &during) const { return during.drained.size() >= nodes.size(); }
+    /// Whether users are cut off during this step, or during any.
+    bool isDowntime(const ProcedureStep &during) const
+    {
+        return during.drained.size() >= nodes.size() || during.traits.has(PlanTrait::CutsOff);
+    }
     bool hasDowntime() const;
-    QString addedNode() const { return request.procedure == u"add-node" ? request.node : QString(); }
+    QString addedNode() const { return request.kind().addsNode() ? request.node : QString(); }
     QJsonObject toJson() const;
     /// Strict and bounded: `plan.malformed`.
     static Result<ProcedurePlan> fromJson(const QJsonObject &object);
@@ -117,7 +132,7 @@ public:
 
     /// Those that come with the program. `procedure.none`: there are none for this product.
     static Result<ProcedureBook> builtIn(const QString &product);
-    /// Products with procedures of their own. The others get those of `generic`.
+    /// Products with a file of their own, which extends that of `generic`.
     static QStringList builtInProducts();
     /// Strict: an unknown key, gate, placeholder or step refuses the whole, with the place.
     static Result<ProcedureBook> parse(const QByteArray &json, const QString &fileName);

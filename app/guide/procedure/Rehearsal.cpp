@@ -10,14 +10,12 @@ using namespace Qt::StringLiterals;
 
 Result<void> checkRehearsal(const ProcedurePlan &plan)
 {
-    if (plan.procedure == "database-failover"_L1)
+    if (plan.kind().isFailover())
         return Error{u"rehearsal.impossible"_s,
                      u"this cannot be rehearsed: the built-in database cannot be promoted"_s};
-    for (const ProcedureStep &step : plan.steps) {
-        if (step.id.endsWith(".install-node"_L1))
-            return Error{u"rehearsal.impossible"_s,
-                         u"this cannot be rehearsed: the built-in cluster takes no new servers"_s};
-    }
+    if (plan.kind().addsNode())
+        return Error{u"rehearsal.impossible"_s,
+                     u"this cannot be rehearsed: the built-in cluster takes no new servers"_s};
     return {};
 }
 
@@ -61,7 +59,7 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"set-config"_L1, "change {node} {key}"_L1},
         Row{"set-config"_L1, "reload {node}"_L1},
     };
-    const bool repairs = plan.procedure == "config-repair"_L1 && step.name() == "apply-config"_L1;
+    const bool repairs = plan.kind().isRepair() && step.name() == "apply-config"_L1;
     const QString name = repairs ? u"repair"_s : step.name();
     const QStringList nodes = step.nodes.isEmpty() ? plan.nodes : step.nodes;
     QStringList commands;

@@ -4,6 +4,7 @@
 
 #include "base/JsonReading.h"
 #include "cluster/Operations.h"
+#include "guide/procedure/BookFiles.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -131,15 +132,16 @@ constexpr std::array<std::pair<QLatin1StringView, Scope>, 8> Scopes{{{"first"_L1
                                                                      {"serving"_L1, Scope::Serving},
                                                                      {"changed"_L1, Scope::Changed},
                                                                      {"all"_L1, Scope::All}}};
-constexpr std::array<std::pair<QLatin1StringView, Part::For>, 9> Fors{{{"cluster"_L1, Part::For::Cluster},
-                                                                       {"each"_L1, Part::For::Each},
-                                                                       {"all"_L1, Part::For::All},
-                                                                       {"first"_L1, Part::For::First},
-                                                                       {"rest"_L1, Part::For::Rest},
-                                                                       {"others"_L1, Part::For::Others},
-                                                                       {"kept"_L1, Part::For::Kept},
-                                                                       {"named"_L1, Part::For::Named},
-                                                                       {"present"_L1, Part::For::Present}}};
+constexpr std::array<std::pair<QLatin1StringView, Part::For>, 10> Fors{{{"cluster"_L1, Part::For::Cluster},
+                                                                        {"each"_L1, Part::For::Each},
+                                                                        {"all"_L1, Part::For::All},
+                                                                        {"first"_L1, Part::For::First},
+                                                                        {"rest"_L1, Part::For::Rest},
+                                                                        {"rest-in-turn"_L1, Part::For::RestInTurn},
+                                                                        {"others"_L1, Part::For::Others},
+                                                                        {"kept"_L1, Part::For::Kept},
+                                                                        {"named"_L1, Part::For::Named},
+                                                                        {"present"_L1, Part::For::Present}}};
 constexpr std::array<std::pair<QLatin1StringView, ProcedureStep::Performer>, 2> Performers{
     {{"person"_L1, ProcedureStep::Performer::Person}, {"program"_L1, ProcedureStep::Performer::Program}}};
 
@@ -321,6 +323,8 @@ private:
         step.covers = each.texts("covers");
         step.source = each.text("source");
         step.isSoak = each.flag("soak");
+        step.isByHand = each.flag("byHand");
+        step.traits = PlanTraits::fromNames(each.texts("traits", PlanTraits::allNames()));
         step.begins = each.texts("begins", Effects);
         step.ends = each.texts("ends", Effects);
         step.when = readWhen(each);
@@ -356,6 +360,9 @@ private:
             Object each(m_reader, list[i], u"%1[%2]"_s.arg(object.at("procedures")).arg(i));
             ProcedureTemplate procedure;
             procedure.id = each.text("id", true);
+            if (ProcedureKind::of(procedure.id).id.isEmpty())
+                each.fault("id", u"no such kind of procedure"_s);
+            procedure.traits = PlanTraits::fromNames(each.texts("traits", PlanTraits::allNames()));
             procedure.strategy = each.text("strategy", true);
             if (!seen.emplace(procedure.id, procedure.strategy).second)
                 each.fault("strategy", u"there is one like this before"_s);
@@ -381,7 +388,7 @@ private:
             Object each(m_reader, list[i], u"%1[%2]"_s.arg(object.at("parts")).arg(i));
             Part part;
             part.who = each.word("for", Fors, std::optional<Part::For>());
-            part.role = each.text("role");
+            part.roles = each.texts("roles");
             part.steps = each.texts("steps");
             if (part.steps.isEmpty())
                 each.fault("steps", u"expected one at least"_s);
@@ -424,7 +431,7 @@ Result<Book> readBook(const QByteArray &json, const QString &fileName)
     const Result<QJsonValue> root = json::parse(json);
     if (!root)
         return Error{u"procedure.malformed"_s, u"%1: %2"_s.arg(fileName, root.error().message)};
-    return BookReader(fileName).read(root.value());
+    return BookReader(fileName).read(withInherited(root.value().toObject()));
 }
 
 QStringList placeholdersIn(const QString &text)
@@ -465,6 +472,10 @@ const QStringList &ownPlaceholders()
                                                                       u"hasStatistics"_s,
                                                                       u"hasChecksum"_s,
                                                                       u"isFirst"_s,
+                                                                      u"role"_s,
+                                                                      u"servesUsers"_s,
+                                                                      u"hasPeer"_s,
+                                                                      u"hasOwnWork"_s,
                                                                       u"kubectl"_s,
                                                                       u"databaseIn"_s,
                                                                       u"procedure"_s,

@@ -17,7 +17,7 @@ enum class Scope {
     Others,     ///< all but those
     Serving,    ///< those that users are sent to just then
     Changed,    ///< those that already run what is new, the step's included
-    Peers,      ///< those that serve and have the same role
+    Peers,      ///< those that serve and can stand in for the step's nodes
     First,      ///< the first of the step's nodes
     WithSource, ///< the step's nodes, and the one whose configuration they get
     All,
@@ -31,7 +31,7 @@ struct CommandTemplate
     QString title;
     QString operation;               ///< instead of those two: `service.stop`, `proxy.drain`; see Operations
     Scope each = Scope::Own;         ///< once for each of them, where it names something of a node
-    QMap<QString, QStringList> when; ///< only where each of these values is one of those
+    QMap<QString, QStringList> when; ///< only where each of these values is one of those; `*` is any but none
     bool isOptional = false;         ///< left out where a value is not known
 };
 
@@ -66,6 +66,8 @@ struct StepTemplate
     QStringList covers;
     QString source;
     bool isSoak = false;
+    bool isByHand = false;
+    PlanTraits traits;
     QStringList begins; ///< `drain`, `work`, `mix`
     QStringList ends;
     QMap<QString, QStringList> when; ///< of a variant; a step for which it does not hold is left out
@@ -81,14 +83,15 @@ struct Part
         Each,    ///< for each node after the other
         All,     ///< once, for all nodes together
         First,
-        Rest,    ///< all but the first, together
+        Rest, ///< all but the first, together
+        RestInTurn,
         Others,  ///< all but the one that goes on serving, together
         Kept,    ///< that one
         Named,   ///< the one that is added or removed
         Present, ///< all but that one, together
     };
     For who = For::Cluster;
-    QString role; ///< only nodes with it; empty: all
+    QStringList roles = {}; ///< only nodes with one of them; empty: all
     QStringList steps;
 };
 
@@ -99,6 +102,7 @@ struct ProcedureTemplate
     QString title;
     QStringList needs; ///< `from`, `to`, `node`, `keys`
     int leastNodes = 1;
+    PlanTraits traits;
     /// `kubernetes`, or `container` for a single node in one: there it replaces all others with its id.
     QString site;
     std::vector<Part> parts;

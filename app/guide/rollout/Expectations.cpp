@@ -64,6 +64,8 @@ Milliseconds stallLimitOf(const RolloutState &state, const ClusterFile &file)
         const Milliseconds took(state.times[*first].enteredAt.msecsTo(state.times[*first].doneAt));
         limit = std::clamp<Milliseconds>(2 * took, 20s, 5min);
     }
+    if (state.current()->traits.has(PlanTrait::Reboots))
+        limit = std::max<Milliseconds>(limit, 10min);
     const bool starts = std::ranges::count(state.current()->exit, GateKind::Restarted, &Gate::kind) > 0;
     return std::max(limit, 8 * file.interval) + (starts ? file.settings(TargetId{0}).startupGrace : 0ms);
 }
@@ -80,6 +82,11 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
             since(state, [&node](const ProcedureStep &step) { return step.worked.contains(node); });
         if (worked.isValid())
             expected.works.push_back({node, worked.addMSecs(limit), dueTimeOf(state, node, file)});
+        if (worked.isValid() && state.current()->traits.has(PlanTrait::Reboots)) {
+            for (const QString &carried :
+                 plan.request.values.value(node + u".carries"_s).split(u", "_s, Qt::SkipEmptyParts))
+                expected.works.push_back({carried, worked.addMSecs(limit), dueTimeOf(state, node, file)});
+        }
         const QDateTime drained =
             since(state, [&node](const ProcedureStep &step) { return step.drained.contains(node); });
         if (drained.isValid())
@@ -90,7 +97,7 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
         plan.request.undo.isEmpty() ? state.current()->round == 0 : state.step + 1 == plan.steps.size();
     if (!plan.addedNode().isEmpty() && isAbsent)
         expected.works = expected.drains = {{plan.addedNode(), state.startedAt.addMSecs(limit)}};
-    if (plan.request.procedure == "database-failover"_L1 && state.step > 0) {
+    if (plan.request.kind().isFailover() && state.step > 0) {
         for (const QString &key : {u"oldPrimary"_s, u"newPrimary"_s}) {
             if (key == "oldPrimary"_L1 || !expected.drains.empty())
                 expected.works.push_back({plan.request.values.value(key), state.times[0].enteredAt.addMSecs(limit)});
@@ -99,10 +106,11 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
     const QDateTime mixed = since(state, [](const ProcedureStep &step) { return step.isMixed; });
     if (mixed.isValid())
         expected.upgrade = {plan.from, plan.to, mixed};
-    expected.isUpgrade = !expected.isEmpty() && !plan.to.isEmpty() && plan.procedure.startsWith(u"upgrade");
+    expected.isUpgrade =
+        !expected.isEmpty() && !plan.to.isEmpty() && (plan.kind().isUpgrade() || plan.kind().isMaintenance());
     expected.isRollback = !plan.request.undo.isEmpty();
     expected.isRolling = !plan.hasDowntime();
-    if (plan.request.procedure == "config-change"_L1 && plan.strategy == "one-at-a-time"_L1) {
+    if (plan.traits.has(PlanTrait::InTurn)) {
         const QDateTime changing = since(state, [](const ProcedureStep &step) { return step.round != 0; });
         if (changing.isValid())
             expected.reconfiguringUntil = changing.addMSecs(limit);

@@ -22,7 +22,7 @@ namespace {
 /// `same`, `moved` or `unknown`.
 QString schemaSince(const RolloutState &state, const ClusterState &cluster)
 {
-    if (!state.plan->procedure.startsWith("upgrade"_L1))
+    if (!state.plan->kind().isUpgrade())
         return state.plan->request.values.value(u"schema"_s, u"same"_s);
     bool wasStarted = std::ranges::any_of(
         cluster.targets, [&state](const TargetStatePtr &target) { return target->version == state.plan->to; });
@@ -123,7 +123,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
 {
     const ProcedurePlan &plan = *state.plan;
     ProcedureRequest request = plan.request;
-    if (request.procedure == "database-failover"_L1) {
+    if (request.kind().isFailover()) {
         const TargetState *chosen = databaseNamed(cluster, request.node);
         if (!chosen || databaseRole(chosen->facts) != "replica"_L1)
             return Error{
@@ -137,7 +137,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
     } else {
         for (const ProcedureStep *step : stepsToUndo(state))
             request.undo.append(step->id);
-        if (plan.procedure.startsWith("upgrade"_L1))
+        if (plan.kind().isUpgrade())
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
         if (!lossesOf(state).empty())
             request.values.insert(u"hasLosses"_s, u"yes"_s);

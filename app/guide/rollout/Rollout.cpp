@@ -289,7 +289,7 @@ bool Rollout::judge()
         return !m_state.isOver() && judgeLasting();
     const std::map<QString, TimePoint> stopped = stoppedNodes();
     // Stopping a node that is down costs nothing, and in an outage the way back leads through that step.
-    const GateResult down = step->name() == "undo-start"_L1
+    const GateResult down = m_state.plan->isRollback() && step->traits.has(PlanTrait::Starts)
                                 ? evaluateGate({.kind = GateKind::Stopped, .nodes = step->nodes}, *m_cluster, {})
                                 : GateResult();
     const bool isEntering = m_state.phase == Phase::Entering;
@@ -430,7 +430,7 @@ bool Rollout::advanceSoak()
             disturbance = disturbance.value_or(m_state.gates.at(gate.id).evidence);
     }
     for (const Finding &finding : m_cluster->findings) {
-        if (m_state.plan->procedure == "config-repair"_L1 && isSettingsMismatch(finding.code))
+        if (m_state.plan->kind().isRepair() && isSettingsMismatch(finding.code))
             continue; // another node may still await its repair
         if (finding.severity == Severity::Critical && !finding.isPlanned)
             disturbedBy(QT_TRANSLATE_NOOP("Wording", "The watch reports: {finding}"),

@@ -126,7 +126,7 @@ StepOffer StepRunner::offer(bool isWhole) const
     StepOffer offer{.step = step.id, .limit = m_file->rules->upgradeLimit, .earlierRuns = state.runs.size()};
     for (std::size_t i = 0; i < step.commands.size(); ++i) {
         const ProcedureCommand &command = step.commands[i];
-        if (const QString login = loginOf(command.host); login.isEmpty())
+        if (const QString login = loginOf(command.host); login.isEmpty() || step.isByHand)
             offer.byHand.push_back(command);
         else
             offer.commands.push_back({i, command.host, {login, m_file->jumpHost, command.run}});

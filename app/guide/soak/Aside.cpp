@@ -42,7 +42,7 @@ bool canSetAside(const ProcedurePlan &plan, const ProcedureStep &held)
 {
     if (plan.request.values.value(held.id + u".asides"_s).toInt() >= MostAsides)
         return false;
-    if (held.id == "roll"_L1)
+    if (held.traits.has(PlanTrait::ReplacesPods))
         return plan.request.values.value(u"workload"_s).startsWith(u"deployment", Qt::CaseInsensitive);
     return held.isSoak && siblingOf(plan, held, u"drain"_s) && siblingOf(plan, held, u"undrain"_s);
 }
@@ -52,7 +52,7 @@ ProcedurePlan withAside(ProcedurePlan plan, const QString &held, const ClusterFi
     const auto place = std::ranges::find(plan.steps, held, &ProcedureStep::id);
     QString &count = plan.request.values[held + u".asides"_s];
     count = QString::number(count.toInt() + 1);
-    std::array steps = held == "roll"_L1
+    std::array steps = place->traits.has(PlanTrait::ReplacesPods)
                            ? std::array{podStep(u"pause"_s, QT_TRANSLATE_NOOP("Wording", "Pause the rollout"),
                                                 pausing(plan, file, true)),
                                         podStep(u"resume"_s, QT_TRANSLATE_NOOP("Wording", "Resume the rollout"),
@@ -83,9 +83,10 @@ Result<ProcedurePlan> withAsides(Result<ProcedurePlan> plan, const ClusterFile &
     ProcedurePlan &made = plan.value();
     for (const QString &key : made.request.values.keys().filter(u".asides")) {
         const QString id = key.section(u'.', 0, -2);
-        if (const auto undo = std::ranges::find(made.steps, u"undo-roll"_s, &ProcedureStep::id);
-            undo != made.steps.end())
-            undo->commands.push_back(pausing(made, file, false));
+        for (ProcedureStep &step : made.steps) {
+            if (made.isRollback() && step.traits.has(PlanTrait::ReplacesPods))
+                step.commands.push_back(pausing(made, file, false));
+        }
         for (int left = made.step(id) ? made.request.values.take(key).toInt() : 0;
              left > 0 && canSetAside(made, *made.step(id)); --left)
             made = withAside(std::move(made), id, file);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/Hold.h"
 
+#include "cluster/Roles.h"
 #include "guide/gates/Judging.h"
 
 using namespace Qt::StringLiterals;
@@ -18,17 +19,25 @@ const Gate *comparingGate(const ProcedureStep *step)
 
 bool beginsChange(const ProcedureStep &step)
 {
-    return step.isMixed || !step.drained.isEmpty() || step.name() == "set-config"_L1;
+    return step.isMixed || !step.drained.isEmpty() || step.traits.has(PlanTrait::ChangesAll);
 }
 
 Sides sidesOf(const RolloutState &state, const ClusterState &cluster)
 {
     const ProcedurePlan &plan = *state.plan;
     const QStringList &own = comparingGate(state.current())->nodes;
-    const bool isShared = plan.step(u"set-config"_s) != nullptr; // from the database, every node has it at once
+    const bool isShared = plan.step(PlanTrait::ChangesAll) != nullptr;
+    const auto first =
+        std::ranges::find(cluster.targets, own.value(0), [](const auto &each) { return each->settings.name; });
+    const auto isPeer = [&](const TargetSettings &node) {
+        return first != cluster.targets.end() && arePeers(node, (*first)->settings);
+    };
     QStringList later;
     for (const ProcedureStep &step : std::span(plan.steps).subspan(state.step + 1))
         later += comparingGate(&step) && !isShared ? step.nodes : QStringList();
+    if (std::ranges::all_of(plan.steps,
+                            [&own](const ProcedureStep &step) { return step.nodes == own; })) // only these change
+        later = plan.nodes;
     Sides sides{.version = plan.keys.isEmpty() ? plan.to : QString()};
     for (const TargetStatePtr &target : cluster.targets) {
         const QString &name = target->settings.name;
@@ -36,7 +45,8 @@ Sides sidesOf(const RolloutState &state, const ClusterState &cluster)
             continue;
         if (target->settings.isPod() ? target->version == plan.to : own.contains(name))
             sides.changed << name;
-        else if (target->settings.isPod() ? target->version == plan.from : later.contains(name))
+        else if (target->settings.isPod() ? target->version == plan.from
+                                          : later.contains(name) && isPeer(target->settings))
             sides.unchanged << name;
         const SchemaFact *schema = current(target->facts.schema);
         const auto was = state.before.find(name);

@@ -102,7 +102,11 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
     const auto hasAllNodes = [&file](const std::vector<TargetId> &ids) {
         return std::ranges::count_if(ids, [&file](TargetId id) { return file.isNode(id); }) == std::ssize(file.nodes);
     };
-    if (!expectations.isRolling && (hasAllNodes(worked) || hasAllNodes(drained)) && file.hasProxy())
+    const auto isOnProxy = [&](const PlannedWork::Work &work) {
+        return utc < work.until && work.node == file.targetName(file.proxyId());
+    };
+    if (!expectations.isRolling && file.hasProxy() &&
+        (hasAllNodes(worked) || hasAllNodes(drained) || std::ranges::any_of(expectations.works, isOnProxy)))
         worked.push_back(file.proxyId()); // during planned downtime it is stopped, or has no node to lead to
     if (!drained.empty() && file.hasProxy())
         drained.push_back(file.proxyId()); // the finding names the proxy, too

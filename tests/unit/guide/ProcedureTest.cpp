@@ -303,8 +303,8 @@ QJsonObject smallBook()
             "commands": [ { "on": "node", "run": "sudo apt-get install {package}={to}-ee.0" } ],
             "entry": [ { "gate": "healthy", "of": "others" } ], "exit": [ { "gate": "healthy" } ], "ends": ["work"] } },
         "procedures": [ { "id": "upgrade", "strategy": "by-role", "title": "Upgrade to {to}", "needs": ["to"], "parts": [
-            { "for": "each", "role": "gitaly", "steps": ["upgrade"] },
-            { "for": "each", "role": "rails", "steps": ["upgrade"] } ] } ] })")
+            { "for": "each", "roles": ["gitaly"], "steps": ["upgrade"] },
+            { "for": "each", "roles": ["rails"], "steps": ["upgrade"] } ] } ] })")
         .object();
 }
 

@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/Maintaining.h"
+
+#include "cluster/Roles.h"
+#include "guide/gates/Judging.h"
+#include "health/state/Databases.h"
+#include "health/state/RestartRisk.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Where something runs, as far as the cluster file tells.
+struct Tenant
+{
+    QString name; ///< of what runs there
+    QString address;
+    QString login; ///< without the user; may be empty
+
+    /// Behind tunnels or one public name, equal addresses say less than different logins.
+    bool isSame(const Tenant &other) const
+    {
+        if (!login.isEmpty() && !other.login.isEmpty())
+            return login == other.login;
+        return address == other.address || address == other.login || login == other.address;
+    }
+};
+
+Tenant tenantOf(const TargetSettings &target, const QString &ssh)
+{
+    QString address = target.connectTo.isEmpty() ? target.url.host() : target.connectTo.section(u':', 0, -2);
+    return {target.name, address.remove(u'[').remove(u']').toLower(), ssh.section(u'@', -1).toLower()};
+}
+
+/// The proxy, and the database servers that are not seen to be replicas.
+std::vector<Tenant> sharedTenants(const ClusterState &state)
+{
+    const ClusterFile &file = *state.file;
+    std::vector<Tenant> shared;
+    if (file.hasProxy())
+        shared.push_back(tenantOf(file.settings(file.proxyId()), file.ssh.proxy));
+    for (const DatabaseServer &server : file.database.servers) {
+        const TargetState *seen = databaseNamed(state, server.name);
+        if (seen && databaseRole(seen->facts) != "replica"_L1)
+            shared.push_back(tenantOf(seen->settings, server.ssh));
+    }
+    if (const QString login = file.ssh.database.section(u'@', -1).toLower();
+        !login.isEmpty() && file.database.servers.empty())
+        shared.push_back({u"database"_s, login, login});
+    return shared;
+}
+
+} // namespace
+
+void rememberHosts(ProcedureRequest &stage, const ClusterState &state)
+{
+    std::vector<Tenant> nodes;
+    for (const TargetStatePtr &target : state.targets) {
+        if (!target->settings.isNode() || nodeRole(target->settings).isWatchedOnly)
+            continue;
+        nodes.push_back(tenantOf(target->settings, target->settings.ssh));
+        if (const QString runs = gates::releaseOf(*target); !runs.isEmpty())
+            stage.values.insert(target->settings.name + u".runs"_s, runs);
+    }
+    std::vector<Tenant> shared = sharedTenants(state);
+    if (stage.values.contains(u"reboots"_s))
+        shared.insert(shared.end(), nodes.begin(), nodes.end());
+    for (const Tenant &node : nodes) {
+        QStringList carried;
+        for (const Tenant &other : shared) {
+            if (other.name != node.name && other.isSame(node))
+                carried << other.name;
+        }
+        if (!carried.isEmpty())
+            stage.values.insert(node.name + u".carries"_s, carried.join(u", "_s));
+    }
+}
+
+void judgeOwnUpgrade(Plan &plan, const QString &to, PlanInput input, const UpgradeData *data)
+{
+    using enum PlanReason::Kind;
+    using enum PlanReason::Weight;
+    const std::optional<Version> wanted = releaseIn(to);
+    if (to.isEmpty() || (wanted && wanted == plan.from))
+        return;
+    if (!RestartRisk::of(plan.product).component.isEmpty())
+        return addReason(plan, {MigratesFirst, Refusal});
+    if (!data)
+        return;
+    input.to = wanted.value_or(Version());
+    const Plan upgrade = makePlan(input, *data);
+    const bool isDirect = upgrade.decision != Plan::Decision::Refuse && upgrade.path.size() <= 1;
+    addReason(plan, {OwnUpgrade, isDirect ? Warning : Refusal, {{u"to"_s, to}}});
+}
+
+} // namespace rollcall

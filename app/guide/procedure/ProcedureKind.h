@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QString>
+#include <vector>
+
+namespace rollcall {
+
+/// What a procedure of this name is, for every product: a row of `kinds` in `resources/procedures/generic.json`.
+struct ProcedureKind
+{
+    /// What the user names after it.
+    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys };
+    /// `Copy` gives one node the settings of another; `Host` is whatever the user's own command does.
+    enum class Change { Unknown, Nothing, Version, Settings, Copy, Members, Logging, Primary, Host };
+
+    QString id = {};
+    Subject subject = Subject::None;
+    Change change = Change::Unknown;
+    bool needsPeer = false;
+    bool hasStrategies = false; ///< the user may choose between one at a time and all but one
+    bool isForPods = false;
+
+    bool isUpgrade() const { return change == Change::Version; }
+    bool isRollingUpgrade() const { return isUpgrade() && needsPeer; }
+    bool isReconfiguration() const { return change == Change::Settings; }
+    bool isRepair() const { return change == Change::Copy; }
+    bool isOfSettings() const { return isReconfiguration() || isRepair(); }
+    bool isFailover() const { return change == Change::Primary; }
+    bool isMaintenance() const { return change == Change::Host; }
+    bool addsNode() const { return subject == Subject::NewNode; }
+    bool needsName() const { return subject == Subject::Node || subject == Subject::Database || addsNode(); }
+
+    /// In the order in which they are offered.
+    static const std::vector<ProcedureKind> &all();
+    /// One without an id if there is none.
+    static const ProcedureKind &of(const QString &id);
+};
+
+} // namespace rollcall
