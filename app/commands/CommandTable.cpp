@@ -134,6 +134,7 @@ constexpr std::array Commands{
             "  add-node NAME=URL       add a node\n"
             "  remove-node NAME        remove a node\n"
             "  restart [NAME]          restart one node at a time, or only this one\n"
+            "  maintain [NAME]         the same with your own --command, a --reboot, or both\n"
             "  capture                 reproduce a fault with debug logging on\n"
             "  database-failover NAME  make this replica the primary\n"
             "  rollback JOURNAL        undo the procedure in this journal\n"

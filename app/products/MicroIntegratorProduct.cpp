@@ -100,8 +100,8 @@ void readReady(const HttpResult &http, Observation &observation)
         if (!*health.healthy && health.components.empty())
             health.message = status;
         addIdentity(textOf(body, "version"_L1), textOf(body, "update_level"_L1), observation);
-        if (const int level = textOf(body, "update_level"_L1).toInt(); level > 0)
-            health.release = textOf(body, "version"_L1) + u'.' + QString::number(level);
+        const int level = textOf(body, "update_level"_L1).toInt();
+        health.release = textOf(body, "version"_L1) + (level > 0 ? u".%1"_s.arg(level) : QString());
     } else if (http.status == 404) {
         common::complain(outcome, Outcome::Kind::Unexpected,
                          u"HTTP 404: no readiness probe (switched off, or before 1.2.0)"_s, http.body);

@@ -5,6 +5,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "guide/gates/Traffic.h"
+#include "health/state/RestartRisk.h"
 #include "health/state/SiteShape.h"
 
 #include <QCoreApplication>
@@ -183,7 +184,9 @@ NodeResult stopped(const Judging &judging, const TargetState &node)
     const Outcome *last = judging.lastExchange(node);
     if (!last)
         return notAsked();
-    if (isOnlyBehindProxy(*judging.state.file) && !last->isFromNode && (last->status == 502 || last->status == 503))
+    const bool hasFront = isOnlyBehindProxy(*judging.state.file) ||
+                          (RestartRisk::of(node.settings.product).stopsParts && last->status == 502);
+    if (hasFront && !last->isFromNode && (last->status == 502 || last->status == 503))
         return {Verdict::Holds,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer the proxy."),
                 "{nodes} do not answer the proxy.",

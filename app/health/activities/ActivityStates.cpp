@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/activities/ActivityStates.h"
 
+#include "cluster/ProductProfile.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/Doubts.h"
 #include "health/parts/PartSubject.h"
@@ -192,7 +193,10 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
     }
     std::vector<ActivityState> activities;
     for (const Activity &type : allActivities()) {
-        if (products.contains(type.product))
+        // Any server may have no users at all; only its own access log tells.
+        if (products.contains(type.product) &&
+            (!profileOf(type.product).isAnyServer ||
+             (type.product == stable.file->product && stable.activities && stable.activities->log)))
             activities.push_back(unjudged(stable, type, products.at(type.product)));
     }
     for (const Finding &finding : stable.findings) {

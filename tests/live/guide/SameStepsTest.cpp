@@ -44,6 +44,7 @@ std::vector<FrontEndRequest> frontEndRequests()
         {u"remove-node app3"_s, {.procedure = u"remove-node"_s, .node = u"app3"_s}},
         {u"restart"_s, {.procedure = u"restart"_s}},
         {u"database-failover db2"_s, {.procedure = u"database-failover"_s, .node = u"db2"_s}},
+        {u"maintain"_s, {.procedure = u"maintain"_s}},
         {u"capture"_s, {.procedure = u"capture"_s}},
     };
 }

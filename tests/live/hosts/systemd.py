@@ -68,20 +68,25 @@ WantedBy=multi-user.target
 """
 
 
+def allow_systemd(site):
+    """Makes a control group for the next host that boots with it. The host must be off before the site closes."""
+    own = shell('findmnt -fnt cgroup2 -o TARGET') + shell('sed -n s/^0:://p /proc/self/cgroup')
+    group = Path(tempfile.mkdtemp(prefix='rollcall-', dir=own))
+    group.chmod(0o755)
+    site.callback(lambda: [os.rmdir(folder) for folder, _, _ in os.walk(group, topdown=False)])
+    (site.shared / 'cgroup').write_text(str(group))
+    shutil.copy(HERE / 'boot-systemd', site.shared)
+
+
 class Scenes:
     desktop = None
 
     def setUp(self):
         self.site = site = self.enterContext(Site())
         site.open(self.desktop, 1)
-        own = shell('findmnt -fnt cgroup2 -o TARGET') + shell('sed -n s/^0:://p /proc/self/cgroup')
-        group = Path(tempfile.mkdtemp(prefix='rollcall-', dir=own))
-        group.chmod(0o755)
-        self.addCleanup(lambda: [os.rmdir(folder) for folder, _, _ in os.walk(group, topdown=False)])
-        (site.shared / 'cgroup').write_text(str(group))
+        allow_systemd(site)
         (site.shared / 'server').write_text(SERVER)
         (site.shared / 'unit').write_text(UNIT)
-        shutil.copy(HERE / 'boot-systemd', site.shared)
         self.host = Host(site.shared, 'app1', 9, '/srv/boot-systemd')
         self.addCleanup(self.host.power_off)
         self.reach('running', 'ssh')

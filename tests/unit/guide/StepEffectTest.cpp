@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A step that nobody carries out must not end, in any procedure on any kind of site.
 #include "RolloutBench.h"
+#include "guide/procedure/BookFiles.h"
 #include "guide/rollout/Rollback.h"
 
 #include <QFile>
@@ -93,6 +94,8 @@ TEST(StepEffect, EveryStepAndItsWayBackWaitForSomethingNew)
                              .values = {{u"oldPrimary"_s, u"db1"_s},
                                         {u"newPrimary"_s, u"db2"_s},
                                         {u"hasStandbys"_s, u"yes"_s},
+                                        {u"reboots"_s, u"yes"_s},
+                                        {u"command"_s, u"true"_s},
                                         {u"hasOperator"_s, u"no"_s}}};
     for (const QString &name :
          u"standbyNames standbyCount standbyList workload container repository oldImage replicas newestPod"_s.split(
@@ -128,7 +131,8 @@ TEST(StepEffect, EveryStepAndItsWayBackWaitForSomethingNew)
         }
         QFile source(u":/procedures/%1.json"_s.arg(product));
         ASSERT_TRUE(source.open(QFile::ReadOnly));
-        EXPECT_EQ(checked.size(), QJsonDocument::fromJson(source.readAll())[u"procedures"].toArray().size());
+        const QJsonObject whole = procedures::withInherited(QJsonDocument::fromJson(source.readAll()).object());
+        EXPECT_EQ(checked.size(), whole[u"procedures"].toArray().size()) << qPrintable(product);
     }
 }
 
