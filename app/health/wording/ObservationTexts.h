@@ -39,7 +39,8 @@ void each(std::vector<Component> &components, Change &change)
 template <class Change>
 void each(HealthFact &fact, Change &change)
 {
-    auto &[healthy, phase, isOnlyAlive, isDeep, message, components, searchBackend] = fact;
+    auto &[healthy, phase, isOnlyAlive, isDeep, message, components, searchBackend, release] = fact;
+    change(release);
     change(message);
     each(components, change);
     if (searchBackend)
