@@ -406,6 +406,8 @@ ExtraAction Application::Private::productMenu()
     ExtraAction menu;
     const auto nameOf = [](const QString &product) {
         return product == u"mixed" ? QCoreApplication::translate("Application", "All Products in One")
+               : product == u"gitlab-roles"
+                   ? QCoreApplication::translate("Application", "GitLab with Gitaly and Sidekiq")
                : product == u"mattermost-free"
                    ? QCoreApplication::translate("Application", "One Free Mattermost Server")
                    : words::product(product);

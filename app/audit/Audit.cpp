@@ -47,6 +47,8 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
             if ((row.isOfMattermost && !hasSettingsAudit) || (matters != 0 && (row.matters & matters) == 0))
                 continue;
             const QLatin1StringView id(row.id);
+            if (id == "nodes.roles"_L1 && std::ranges::all_of(state.file->nodes, &QString::isEmpty, &Node::role))
+                continue;
             const bool refusesOne = id == "nodes.count"_L1 && (row.blocks & matters) != 0;
             if (isAlone && !refusesOne && isBeyondOneServer(state, id))
                 continue;

@@ -9,6 +9,7 @@
 #include "cluster/FileText.h"
 #include "cluster/Pods.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "platform/NamedFile.h"
 #include "platform/SavedFile.h"
 
@@ -297,6 +298,11 @@ TargetSettings ClusterFile::settings(TargetId id) const
     folding.gossipIsWritten = gossipWritten.has_value();
     if (folding.gossip && !folding.gossip->key && inherits && gossip)
         folding.gossip->key = gossip->key;
+    if (const NodeRole &role = nodeRole(folding); role.port > 0) { // the cluster's metrics are those of its web nodes
+        folding.url.setPort(node.url.port(role.port));
+        const MetricsSettings usual{.port = role.metricsPort > 0 ? role.metricsPort : folding.url.port()};
+        folding.metrics = node.metrics && role.metricsPort > 0 ? enabled(node.metrics) : usual;
+    }
     folding.slot = node.slot;
     if (folding.isPod()) {
         folding.install.kind = InstallSettings::Kind::Kubernetes;

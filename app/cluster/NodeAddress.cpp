@@ -4,6 +4,7 @@
 
 #include "cluster/ClusterFile.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 
 #include <QHostAddress>
 
@@ -30,7 +31,9 @@ QString hostAndPort(const QUrl &url)
 QString addressKey(const ClusterFile &file, const Node &node)
 {
     const QString &product = node.product.isEmpty() ? file.product : node.product;
-    const QUrl url = node.url.adjusted(QUrl::NormalizePathSegments | QUrl::StripTrailingSlash);
+    QUrl url = node.url.adjusted(QUrl::NormalizePathSegments | QUrl::StripTrailingSlash);
+    if (const int usual = nodeRole(file, node).port; usual > 0)
+        url.setPort(url.port(usual));
     const QString server = hostAndPort(url);
     const QString connectTo = node.connectTo.isEmpty() ? server : hostAndPort(QUrl(u"http://"_s + node.connectTo));
     const QString path = url.path() == "/"_L1 ? QString() : url.path();

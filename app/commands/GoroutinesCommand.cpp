@@ -91,8 +91,8 @@ void GoroutinesCommand::takeFetched()
             found.nodes.push_back({node.name, {reading.dump}});
         else if (reading.failure.isEmpty())
             found.unread.append(
-                node.name +
-                u": no pprof address; set metrics.port for Mattermost or a generic Go service, or pass a file from jstack for Java"_s);
+                node.name + u": no pprof address; set metrics.port for Mattermost or a generic Go service, or the role "
+                            "of a GitLab node; for Java, pass a file from jstack"_s);
         else
             found.unread.append(
                 u"%1: no dump from /debug/pprof on its metrics port (%2)"_s.arg(node.name, reading.failure));

@@ -214,7 +214,8 @@ QByteArray DemoCluster::clusterFile() const
         {"schema", "1"},
         {"name", demo::quoted(isMattermost ? u"demonstration"_s : QString(u"demonstration "_s + d->productName))},
         {"environment", "\"test\""},
-        {"product", demo::quoted(hasMattermost(d->productName) ? u"mattermost"_s : d->productName)}};
+        {"product",
+         demo::quoted(hasMattermost(d->productName) ? u"mattermost"_s : d->productName.section(u"-roles"_s, 0, 0))}};
     if (!part.publicUrl.isEmpty())
         members.emplace_back("publicUrl", "\"" + part.publicUrl + "\"");
     members.insert(members.end(), {{"interval", "\"5s\""}, {"timeout", "\"3s\""}, {"retryAfter", "\"2s\""}});

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "demo/ProductCluster.h"
+#include "demo/MixedNodes.h"
 
 #include <array>
 
@@ -31,14 +31,11 @@ int usualNodes()
 class MixedScenery final : public ProductCluster
 {
 public:
-    MixedScenery(Stage &stage, int nodes)
+    MixedScenery(Stage &stage, const std::vector<std::pair<DemoProduct, int>> &shares)
     {
-        const int others = usualNodes() - Shares.front().nodes;
-        for (const Share &share : Shares) {
-            const DemoProduct *product = demoProductNamed(QString::fromLatin1(share.product));
-            Part part{*product, nullptr, {}};
-            part.scenery = product->make(stage, m_parts.empty() ? std::max(1, nodes - others) : share.nodes);
-            for (const FaultRow &row : product->faults())
+        for (const auto &[product, nodes] : shares) {
+            Part part{product, product.make(stage, nodes), {}};
+            for (const FaultRow &row : product.faults())
                 part.faults.append(QString::fromLatin1(row.name));
             m_parts.push_back(std::move(part));
         }
@@ -102,7 +99,7 @@ public:
 private:
     struct Part
     {
-        const DemoProduct &product;
+        DemoProduct product;
         std::unique_ptr<ProductCluster> scenery;
         QStringList faults;
     };
@@ -139,13 +136,23 @@ std::vector<FaultRow> allFaults()
 
 } // namespace
 
+std::unique_ptr<ProductCluster> mixedScenery(Stage &stage, const std::vector<std::pair<DemoProduct, int>> &shares)
+{
+    return std::make_unique<MixedScenery>(stage, shares);
+}
+
 DemoProduct mixedProduct()
 {
     return {.name = "mixed",
             .usualNodes = usualNodes(),
             .faults = allFaults,
             .make = [](Stage &stage, int nodes) -> std::unique_ptr<ProductCluster> {
-                return std::make_unique<MixedScenery>(stage, nodes);
+                std::vector<std::pair<DemoProduct, int>> shares;
+                shares.reserve(Shares.size());
+                for (const Share &share : Shares)
+                    shares.emplace_back(*demoProductNamed(QString::fromLatin1(share.product)), share.nodes);
+                shares.front().second = std::max(1, nodes - usualNodes() + Shares.front().nodes);
+                return mixedScenery(stage, shares);
             }};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Causes.h"
+#include "cluster/Roles.h"
 #include "diagnosis/Blame.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
@@ -97,6 +98,27 @@ bool isViewOfOutsider(const ClusterFile &file, const Finding &effect, const Find
             (cause.targets < effect.targets && theirs.contains(file.targetName(effect.targets.front()))));
 }
 
+/// Whether a service behind the web nodes explains a finding of other targets by being down. Absent for other causes.
+std::optional<bool> lostServiceExplains(const ClusterFile &file, const Finding &cause, const Finding &effect)
+{
+    if (cause.code != Code::NodeUnreachable || cause.targets.empty() || !file.isNode(cause.targets.front()))
+        return std::nullopt;
+    const Node &node = file.nodes[cause.targets.front().index()];
+    const NodeRole &role = nodeRole(file, node);
+    if (role.servesUsers || overlap(cause.targets, effect.targets))
+        return std::nullopt;
+    // Its listener may always have been closed to this computer.
+    if (effect.targets.empty() || !file.isNode(effect.targets.front()) ||
+        cause.since.msecsTo(effect.since) > timeToNotice(file, effect.code).count())
+        return false;
+    const Node &witness = file.nodes[effect.targets.front().index()];
+    if (effect.code == Code::NodeUnhealthy)
+        return witness.url.host() == node.url.host() && effect.evidence[u"message"].toString().contains(role.title);
+    return effect.code == Code::ComponentFailed && !role.part.isEmpty() &&
+           (effect.evidence[u"component"] == role.part ||
+            (role.hasOwnData && nodeRole(file, witness).part == role.part));
+}
+
 bool beganInTime(const ClusterFile &file, const Finding &effect, const Finding &cause)
 {
     const auto endsLongBefore = [](const Finding &one, const Finding &other) {
@@ -154,7 +176,7 @@ Causes::Causes(const ClusterFile &file, const std::vector<Finding> &findings) : 
             m_cutOff[&finding] = blamedFor(file, finding);
         for (const TargetId id : finding.targets) {
             m_byTarget.emplace(id, &finding);
-            if (file.hasProxy() && file.isNode(id) && stopsServing(finding))
+            if (file.hasProxy() && countsForUsers(file, id) && stopsServing(finding))
                 unable.insert(id);
         }
     }
@@ -175,7 +197,7 @@ bool Causes::isAccountedFor(const Finding &effect) const
 bool Causes::isPassedOnByProxy(const Finding &effect, const Finding &cause) const
 {
     if (effect.targets.size() != 1 || !m_file.isProxy(effect.targets.front()) || cause.targets.empty() ||
-        !m_file.isNode(cause.targets.front()))
+        !countsForUsers(m_file, cause.targets.front()))
         return false;
     const Family family = familyOf(effect.code);
     if (family == Family::Answers || family == Family::Access)
@@ -190,11 +212,11 @@ bool Causes::isPassedOnByProxy(const Finding &effect, const Finding &cause) cons
     if (effect.code != Code::ProxyError && !isSilent)
         return false;
     if (stopsServing(cause))
-        return m_unableNodes == m_file.nodes.size() || effect.evidence.contains("share"_L1) ||
+        return m_unableNodes == servingNodeCount(m_file) || effect.evidence.contains("share"_L1) ||
                (isSilent && cause.evidence.value("kind"_L1) == "timeout"_L1);
     // Proxies give up on nodes that fail their requests.
     return (cause.code == Code::ErrorsHigh || cause.code == Code::ComponentFailed) &&
-           cause.evidence[u"component"] != "filestore"_L1 && cause.targets.size() == m_file.nodes.size() &&
+           cause.evidence[u"component"] != "filestore"_L1 && cause.targets.size() == servingNodeCount(m_file) &&
            effect.evidence.contains("share"_L1);
 }
 
@@ -264,6 +286,12 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
     // Its peers log that they have lost a node that is down.
     if (effect.code == Code::LogPeerLost && !isOver(effect) && cause.code == Code::NodeUnreachable)
         return true;
+    if (const std::optional<bool> byService = lostServiceExplains(m_file, cause, effect))
+        return *byService && beganInTime(m_file, effect, cause);
+    // Requests that wait for a lock take all threads, so that none is left for the health check.
+    if (cause.code == Code::DatabaseBlocked && effect.evidence.contains(u"seemsBusy"))
+        return (effect.evidence[u"seemsBusy"].toBool() || cause.severity == Severity::Critical) &&
+               beganInTime(m_file, effect, cause);
     const std::optional<bool> byPart = partExplains(m_file, cause, effect);
     return ((byPart ? *byPart : followsByCatalogue(effect, cause)) || isPassedOnByProxy(effect, cause) ||
             isSameFaultOfNode(effect, cause) || isViewOfOutsider(m_file, effect, cause)) &&

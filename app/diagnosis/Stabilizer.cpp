@@ -446,8 +446,11 @@ std::shared_ptr<ClusterState> Stabilizer::stableState(const ClusterState &state)
                                std::none_of(known->findings.begin(), known->findings.end(), [](const Finding &finding) {
                                    return finding.severity == Severity::Unknown; // not certain yet
                                });
-        if (isUnknown || (states[i] == State::Ok && known->state != State::Ok && !hasGoodAnswer(*known) &&
-                          !isUrlWell(known->facts) && isOutdated(state, *known)))
+        const bool isAwaited =
+            states[i] == State::Ok && known->state != State::Ok && awaitsSlowHealth(known->settings, known->facts);
+        if (isUnknown || isAwaited ||
+            (states[i] == State::Ok && known->state != State::Ok && !hasGoodAnswer(*known) &&
+             !isUrlWell(known->facts) && isOutdated(state, *known)))
             states[i] = State::Unknown;
         if (!isWorkedOn[i])
             stable->state = std::max(stable->state, states[i]);

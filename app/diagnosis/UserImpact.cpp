@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/UserImpact.h"
+#include "cluster/Roles.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/outcomes/UserOutcome.h"
 #include "health/activities/ActivityCauses.h"
@@ -67,8 +68,10 @@ public:
           m_phrases(wording.language(), state.file.get())
     {
         for (const TargetStatePtr &target : state.targets) {
-            if (target->settings.isNode())
+            if (countsForUsers(*state.file, target->id))
                 count(target->facts);
+            else if (target->settings.isNode()) // no counter shows a job that never runs
+                m_mayLoseRequests |= !target->facts.reachability.isLive();
         }
         if (state.activities && state.activities->log && m_counting == 0)
             countLogged(*state.activities->log);
@@ -127,6 +130,7 @@ public:
 private:
     void count(const TargetFacts &facts)
     {
+        ++m_serving;
         const Reachability &reachability = facts.reachability;
         // A proxy passes a refused connection on to the next node, but waits for one that hangs, and trusts a stranger.
         m_mayLoseRequests |= reachability.isLive() ? !isUrlWell(facts) : reachability.failure == NetFailure::Timeout;
@@ -151,7 +155,7 @@ private:
 
     void countLogged(const WitnessReadings &log)
     {
-        m_counting = m_state.file->nodes.size() - m_away;
+        m_counting = m_serving - m_away;
         for (const WayReading &each : log.ways) {
             if (each.perMinute == 0 && each.workedAt < m_state.at - std::chrono::minutes(5))
                 continue;
@@ -206,10 +210,10 @@ private:
 
     std::optional<UserImpact> ofNodes() const
     {
-        const auto mayServe = [](const TargetStatePtr &each) {
+        const auto mayServe = [this](const TargetStatePtr &each) {
             const Reachability &way = each->facts.reachability;
-            return each->settings.isNode() && way.failure != NetFailure::Refused && !isAcceptingInSilence(way) &&
-                   !isBehindDeadEnd(each->facts);
+            return countsForUsers(*m_state.file, each->id) && way.failure != NetFailure::Refused &&
+                   !isAcceptingInSilence(way) && !isBehindDeadEnd(each->facts);
         };
         const auto isOfAway = [this](const Finding &each) {
             const bool isOfAnswer = familyOf(each.code) == Family::Nodes || familyOf(each.code) == Family::Answers ||
@@ -217,11 +221,11 @@ private:
             return isOfNodeThatIsAway(each) ||
                    (isOfAnswer && !each.targets.empty() && m_state.file->isNode(each.targets.front()));
         };
-        if (m_state.targets.empty() || std::ranges::any_of(m_state.targets, mayServe) ||
+        if (m_serving == 0 || std::ranges::any_of(m_state.targets, mayServe) ||
             (isProxyServing() && m_state.target(m_state.file->proxyId()).facts.reachability.lastAnswer >= m_awayAt) ||
             std::ranges::none_of(m_findings, isOfAway))
             return std::nullopt;
-        return withoutService(m_refusing == m_state.file->nodes.size()
+        return withoutService(m_refusing == m_serving
                                   ? QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running.")
                                   : QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node answers."),
                               1);
@@ -233,7 +237,7 @@ private:
         const auto lost = std::ranges::find_if(m_findings, [this](const Finding &each) {
             return each.code == Code::ComponentFailed && each.severity == Severity::Critical &&
                    PartSubject::of(each).failing() == partNamed(UserOutcome::Database) &&
-                   (each.targets.size() + m_away >= m_state.file->nodes.size() || find(Code::DatabaseNoPrimary));
+                   (each.targets.size() + m_away >= m_serving || find(Code::DatabaseNoPrimary));
         });
         return lost != m_findings.end() && std::ranges::none_of(activities, [&](const ActivityState &each) {
                    return each.type->isOutage && each.type->row.contains(u"probes") && each.lastSuccess.isValid() &&
@@ -250,7 +254,7 @@ private:
             const auto hanging = std::size_t(error->evidence[u"hanging"].toArray().size());
             UserImpact impact = withoutService(
                 QT_TRANSLATE_NOOP("Wording", "{share} of test requests to the users' address fail."), failed);
-            if (failed < 0.75 || (hanging > 0 && 2 * hanging <= m_state.file->nodes.size()))
+            if (failed < 0.75 || (hanging > 0 && 2 * hanging <= m_serving))
                 impact.level = ImpactLevel::Degraded;
             return impact;
         }
@@ -271,7 +275,7 @@ private:
         if (!errors || !m_isAnyHigh)
             return std::nullopt;
         const double failed = m_requests.failed / m_requests.count;
-        const bool isEverywhere = errors->targets.size() + m_away >= m_state.file->nodes.size();
+        const bool isEverywhere = errors->targets.size() + m_away >= m_serving;
         return say(failed >= 0.5 || (isEverywhere && errors->severity == Severity::Critical) ? ImpactLevel::Outage
                                                                                              : ImpactLevel::Degraded,
                    QT_TRANSLATE_NOOP("Wording", "Users get errors: {failed} of the last {count} requests failed."),
@@ -321,7 +325,7 @@ private:
     {
         if (const QString doubt = m_isAnyHigh ? QString() : doubtClause(m_state, m_phrases); !doubt.isEmpty())
             return {ImpactLevel::Unknown, share(), m_phrases.sentence({doubt})};
-        const std::size_t live = m_state.file->nodes.size() - m_away;
+        const std::size_t live = m_serving - m_away;
         const bool isCounted = m_counting == live && share();
         if (!isCounted && (live == 0 || m_delivering < live))
             return say(ImpactLevel::Unknown,
@@ -371,7 +375,8 @@ private:
     TimePoint m_awayAt = TimePoint::min(); ///< of the node that went last
     bool m_isAnyHigh = false;
     bool m_mayLoseRequests = false;
-    // Numbers of nodes.
+    // Numbers of nodes that count for users.
+    std::size_t m_serving = 0;
     std::size_t m_away = 0;
     std::size_t m_refusing = 0;
     std::size_t m_counting = 0;

@@ -8,6 +8,7 @@
 #include "health/tracking/WorkInProgress.h"
 
 #include "cluster/Roles.h"
+#include "health/Healthy.h"
 #include "health/catalogue/Regression.h"
 #include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
@@ -440,7 +441,8 @@ void Evaluator::Private::judge(Evaluation &evaluation) const
             });
         const HealthFact *plain = current(facts.health);
         const HealthFact *deep = current(facts.deepHealth);
-        const bool isKnownWell = (plain && plain->healthy.has_value()) || (deep && deep->healthy.has_value());
+        const bool isKnownWell = ((plain && plain->healthy.has_value()) || (deep && deep->healthy.has_value())) &&
+                                 !awaitsSlowHealth(settings[i], facts);
         const bool isKnown =
             facts.reachability.isLive() && !facts.isUnfinished && (settings[i].isProxy ? saidSo : isKnownWell);
         evaluation.isKnown.push_back(isKnown);

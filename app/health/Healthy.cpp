@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/Healthy.h"
 
+#include "cluster/ProductProfile.h"
 #include "health/tracking/WorkInProgress.h"
 
 #include <algorithm>
@@ -47,6 +48,15 @@ bool isOutdated(const ClusterState &state, const TargetState &target)
     if (facts.deepHealth && std::ranges::any_of(facts.deepHealth->value.components, isBroken))
         return true;
     return !isRecent(facts.health) && !isRecent(facts.deepHealth);
+}
+
+bool awaitsSlowHealth(const TargetSettings &settings, const TargetFacts &facts)
+{
+    if (!facts.health || !facts.health->value.isOnlyAlive || !settings.isNode() ||
+        profileOf(settings.product).healthTimeouts == 0)
+        return false;
+    const auto last = facts.outcomes.find(u"health"_s);
+    return last == facts.outcomes.end() || !last->second.isContact();
 }
 
 bool isAllHealthy(const ClusterState &state)

@@ -15,6 +15,9 @@ bool hasGoodAnswer(const TargetState &target);
 /// slept.
 bool isOutdated(const ClusterState &state, const TargetState &target);
 
+/// Whether only a slow health check can tell that the node works, and has not answered.
+bool awaitsSlowHealth(const TargetSettings &settings, const TargetFacts &facts);
+
 /// Whether every node may be called healthy, going by the stable state.
 bool isAllHealthy(const ClusterState &state);
 

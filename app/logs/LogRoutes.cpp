@@ -33,8 +33,9 @@ void forEachSegment(QByteArrayView path, const auto &take)
 bool isIncidentalPath(QByteArrayView path)
 {
     const std::string_view last = viewOf(path).substr(viewOf(path).rfind('/') + 1);
-    return startsWithAny(path, "/static/", "/assets/", "/.") || isAnyOf(viewOf(path), "/v2/", "/robots.txt") ||
-           last.starts_with("health") || isAnyOf(last, "ping", "readiness", "liveness", "metrics", "Version") ||
+    return startsWithAny(path, "/static/", "/assets/", "/.", "/health_check/") ||
+           isAnyOf(viewOf(path), "/v2/", "/robots.txt") || last.starts_with("health") ||
+           isAnyOf(last, "ping", "readiness", "liveness", "metrics", "Version") ||
            isAnyOf(last.substr(last.rfind('.') + 1), "js", "css", "ico", "php", "woff2");
 }
 

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
+#include "cluster/Roles.h"
 #include "products/CollectBuilder.h"
 #include "products/Common.h"
 #include "products/GitLabRequests.h"
+#include "products/GitLabServices.h"
 #include "products/MetricFamilies.h"
 #include "products/ProbeBuilder.h"
 
@@ -20,17 +22,19 @@ namespace rollcall {
 
 namespace {
 
-enum Topic { ProxyReadiness = 1, Readiness, ReadinessAll, Health, Liveness, Version, Metrics };
+using gitlabServices::Topic;
+using enum gitlabServices::Topic;
 
 // The checks run by `all=1` have their own timeouts of ten seconds.
 constexpr int AllTimeoutFactor = 12;
 constexpr int AllTimeoutDivisor = 5;
-constexpr qint64 MetricsBound = qint64{32} * 1024 * 1024;
+using gitlabServices::MetricsBound;
 constexpr qsizetype LongestText = 256;
 constexpr qsizetype MostShards = 1000;
 constexpr auto CustomError = "X-GitLab-Custom-Error";
 
 constexpr std::array Families = {
+    prometheus::Family{"deployments", nullptr, prometheus::Fold::Last},
     prometheus::Family{"http_requests_total", nullptr, prometheus::Fold::Sum},
     prometheus::Family{"puma_workers", "puma_workers", prometheus::Fold::Last, prometheus::Unit::Count},
     prometheus::Family{"puma_running_workers", "puma_running_workers", prometheus::Fold::Last, prometheus::Unit::Count},
@@ -123,7 +127,7 @@ Component componentOf(const QString &key, const QJsonObject &row)
     if (!shard.isEmpty())
         component.instance = shard;
     component.ok = json::text(row, "status"_L1) == "ok"_L1;
-    component.message = json::text(row, "message"_L1).value_or(QString()).left(LongestText);
+    component.message = json::text(row, "message"_L1).value_or(QString()).simplified().left(LongestText);
     return component;
 }
 
@@ -270,7 +274,7 @@ void readReadiness(const HttpResult &http, bool isAll, Observation &observation)
     }
     outcome.isFromNode = true;
     const bool saysWell = http.status == 200 && status.value_or(u"ok"_s) == "ok"_L1 && healthy.value_or(true);
-    const QString message = json::text(body, "message"_L1).value_or(QString()).left(LongestText);
+    const QString message = json::text(body, "message"_L1).value_or(QString()).simplified().left(LongestText);
     if (status && isAll && !components.empty())
         observation.facts.emplace_back(settingsOf(components, body));
     if (!saysWell && isDraining(components)) {
@@ -337,7 +341,11 @@ void readMetrics(const HttpResult &http, Observation &observation)
     MetricsFact fact;
     static const prometheus::FigureTable table(Families);
     RequestCounters users;
-    const auto count = [&](const prometheus::Sample &sample) { countRailsRequests(sample, users, fact.attempts); };
+    gitlabServices::VersionLabels version;
+    const auto count = [&](const prometheus::Sample &sample) {
+        countRailsRequests(sample, users, fact.attempts);
+        version.take(sample);
+    };
     const prometheus::Tally tally =
         http.status == 200 ? table.read(http.body, fact.series, count) : prometheus::Tally{};
     if (http.status != 200 || tally.samples == 0) {
@@ -349,11 +357,12 @@ void readMetrics(const HttpResult &http, Observation &observation)
     if (!fact.threads)
         fact.threads = prometheus::figure(fact.series, u"puma_running"_s);
     fact.startTime = prometheus::figure(fact.series, u"start_time_seconds"_s);
-    if (const auto mode = prometheus::figure(fact.series, u"maintenance_mode"_s)) {
-        SettingsFact settings;
+    SettingsFact settings;
+    version.addTo(observation, settings);
+    if (const auto mode = prometheus::figure(fact.series, u"maintenance_mode"_s))
         settings.values.insert(u"maintenance mode"_s, *mode > 0 ? u"on"_s : u"off"_s);
+    if (!settings.values.isEmpty())
         observation.facts.emplace_back(std::move(settings));
-    }
     observation.facts.emplace_back(std::move(fact));
 }
 
@@ -412,6 +421,8 @@ private:
             page.addFallback(probes::below(target.settings.url, u"/users/sign_in"_s, {}).path());
             return {readiness.spec};
         }
+        if (nodeRole(target.settings).port > 0)
+            return gitlabServices::probesOf(target);
         std::vector<ProbeSpecPtr> specs;
         const auto add = [&](probes::Question question) {
             if (credentials.healthToken)
@@ -438,6 +449,8 @@ private:
         if (const auto metrics = target.metrics(
                 file, {.id = "metrics", .topic = Metrics, .path = "/-/metrics", .phase = 0.7, .maxBody = MetricsBound}))
             add(*metrics);
+        for (const probes::Question &question : gitlabServices::migrationQuestions(target))
+            add(question);
         if (credentials.token) {
             probes::Question version = target.get(
                 {.id = "version", .topic = Version, .path = "/api/v4/metadata", .atMostEvery = 1min, .phase = 0.3});
@@ -448,13 +461,15 @@ private:
         return specs;
     }
 
-    /// All of it needs an administrator's token.
+    /// The API needs an administrator's token.
     std::vector<CollectRequest> ownCollection(const ClusterFile &file, TargetId id,
                                               const Credentials &credentials) const override
     {
         const probes::Target target{id, file.settings(id), credentials};
+        if (nodeRole(target.settings).isGo)
+            return {ask(collection::FullDump, target).request, ask(collection::LaterDump, target).request};
         std::vector<CollectRequest> requests;
-        if (!credentials.token)
+        if (!credentials.token || !servesUsers(target.settings))
             return requests;
         const collection::Row rows[] = {
             {.name = "statistics", .file = "statistics.json", .path = "/api/v4/application/statistics"},
@@ -504,9 +519,10 @@ private:
         const HttpResult *http = answer.http();
         if (http == nullptr || !outcome.answered())
             return observation;
+        const bool isOptional = answer.spec->topic == Migrations || answer.spec->topic == MigrationsControl;
         // The sign-in page may well redirect, for example to single sign-on.
         const bool isSignIn = answer.spec->topic == ProxyReadiness && answer.alternative > 0;
-        if ((http->status == 429 || !isSignIn) && common::readRateLimitOrRedirect(*http, outcome))
+        if (!isOptional && (http->status == 429 || !isSignIn) && common::readRateLimitOrRedirect(*http, outcome))
             return observation;
         switch (static_cast<Topic>(answer.spec->topic)) {
         case ProxyReadiness:
@@ -534,6 +550,19 @@ private:
             break;
         case Metrics:
             readMetrics(*http, observation);
+            break;
+        case Migrations:
+        case MigrationsControl:
+            gitlabServices::readMigrations(*http, answer.spec->topic == MigrationsControl, observation);
+            break;
+        case ServiceReadiness:
+            gitlabServices::readSidekiq(*http, observation);
+            break;
+        case GoMetrics:
+            gitlabServices::readGo(*http, observation);
+            break;
+        case Repositories:
+            gitlabServices::readRepositories(*http, observation);
             break;
         }
         if (answer.spec->isPrimary) {

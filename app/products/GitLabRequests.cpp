@@ -29,16 +29,19 @@ static bool isIgnoredByWay(QByteArrayView category, QByteArrayView method, QByte
            u"%1 %2"_s.arg(QLatin1StringView(method), QLatin1StringView(status)).contains(found->second);
 }
 
-/// GitLab counts health checks and scrapes elsewhere. Our request for the version is in the category `not_owned`.
+/// GitLab counts health checks and scrapes elsewhere. Our request for the version is in the category `not_owned`,
+/// and those for the migrations are HEADs without a category.
 void countRailsRequests(const prometheus::Sample &sample, RequestCounters &counters, AttemptsByWay &attempts)
 {
     if (sample.name != QByteArrayView("http_requests_total"))
         return;
     const std::optional<QByteArrayView> status = sample.labelValue("status");
     const QByteArrayView category = sample.labelValue("feature_category").value_or(QByteArrayView());
-    if (!status || category == QByteArrayView("not_owned"))
+    const QByteArrayView method = sample.labelValue("method").value_or(QByteArrayView());
+    if (!status || category == QByteArrayView("not_owned") ||
+        (method == QByteArrayView("head") && (category.isEmpty() || category == QByteArrayView("unknown"))))
         return;
-    if (!isIgnoredByWay(category, sample.labelValue("method").value_or(QByteArrayView()), *status))
+    if (!isIgnoredByWay(category, method, *status))
         countAttempts(attempts, category, *status, RequestFigure::Count, sample.value);
     UserRequests &requests = counters.of(category);
     requests.count += sample.value;

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
+#include "cluster/ProductProfile.h"
 #include "products/Common.h"
 #include "products/ProbeBuilder.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -11,6 +13,7 @@ using namespace std::chrono_literals;
 
 // Portus, 2.3.0 to 2.4.3, and the head images of 2017. Based on its API and its health checks. The health check is slow
 // by design: each call boots a whole Rails process to look for pending migrations, and occupies one of sixteen slots.
+// 6.7 s were measured on a healthy server.
 
 namespace rollcall {
 
@@ -18,7 +21,6 @@ namespace {
 
 enum Topic { Ping = 1, Health, Version };
 
-constexpr int HealthTimeoutFactor = 4; // 20 s: 6.7 s were measured on a healthy server
 constexpr qsizetype LongestText = 256;
 constexpr qsizetype MostComponents = 100;
 
@@ -27,7 +29,7 @@ QString messageOf(const HttpResult &http)
     const Result<QJsonValue> parsed = json::parse(http.body);
     if (!parsed.ok())
         return {};
-    return json::text(parsed.value().toObject(), "message"_L1).value_or(QString()).left(LongestText);
+    return json::text(parsed.value().toObject(), "message"_L1).value_or(QString()).simplified().left(LongestText);
 }
 
 /// Parses `{ "database": { "msg": "…", "success": true }, … }`. Components that are not configured are missing.
@@ -59,6 +61,17 @@ SettingsFact settingsOf(const std::vector<Component> &components)
     SettingsFact settings;
     settings.values.insert(u"components"_s, common::asSetting(names)); // 2.3 and 2.4 use a different order
     return settings;
+}
+
+/// An exception ends all checks, and only its words tell which one raised it.
+void blameByException(HealthFact &health)
+{
+    static const QRegularExpression database(
+        u"Mysql2::|PG::|ActiveRecord::|MySQL server|Can't connect to (local )?server"_s);
+    static const QRegularExpression ldap(uR"(Net::LDAP|connect\(2\) for \S+:(389|636)\b)"_s);
+    const bool isDatabase = health.message.contains(database);
+    if (isDatabase || health.message.contains(ldap))
+        health.components.push_back({isDatabase ? u"database"_s : u"ldap"_s, false, health.message});
 }
 
 void readPing(const HttpResult &http, Observation &observation)
@@ -119,6 +132,7 @@ void readHealth(const HttpResult &http, Observation &observation)
                              u"HTTP %1: no component in it"_s.arg(http.status), http.body);
             return;
         }
+        blameByException(health);
     } else {
         observation.facts.emplace_back(settingsOf(health.components));
         if (http.status != 200 && areAllWell)
@@ -184,12 +198,13 @@ private:
         ping.addFallback(path(u"/_ping"_s)); // the documented path, which no release ever had
         if (target.settings.isProxy)
             return {ping.spec};
-        probes::Question health = target.get({.id = "health",
-                                              .topic = Health,
-                                              .path = "/api/v1/health",
-                                              .atMostEvery = 1min,
-                                              .phase = 0.3,
-                                              .timeout = target.settings.timeout * HealthTimeoutFactor});
+        probes::Question health =
+            target.get({.id = "health",
+                        .topic = Health,
+                        .path = "/api/v1/health",
+                        .atMostEvery = 1min,
+                        .phase = 0.3,
+                        .timeout = target.settings.timeout * profileOf(target.settings.product).healthTimeouts});
         health.spec->isSlowByNature = true;
         health.addFallback(path(u"/_health"_s));
         std::vector<ProbeSpecPtr> specs{ping.spec, health.spec};

@@ -4,6 +4,7 @@
 
 #include "base/PlainText.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "net/HttpClient.h"
 #include "setup/AccessHelp.h"
 #include "setup/Recognition.h"
@@ -153,7 +154,7 @@ void ConnectionReport::addAnswer(const TargetSettings &target, const HttpResult 
     const bool isProduct = recognisedProduct(result) == target.product;
     const QString status = tr("Answers with status %1").arg(result.status);
     const QString notAllowed = AccessHelp::of(target.product).notAllowed;
-    if (!notAllowed.isEmpty() && result.status == 404) {
+    if (!notAllowed.isEmpty() && nodeRole(target).port == 0 && result.status == 404) {
         add(Step::Http, status, Mark::Warning);
         advice = notAllowed;
     } else if (isProduct && result.status >= 400) {

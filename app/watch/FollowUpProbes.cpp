@@ -4,6 +4,7 @@
 
 #include "cluster/RuleSettings.h"
 #include "diagnosis/Diagnosis.h"
+#include "health/Healthy.h"
 #include "health/activities/Doubts.h"
 #include "probe/Session.h"
 #include "watch/TimeSlice.h"
@@ -113,7 +114,9 @@ void FollowUpProbes::observe(const Observation &observation, const Answer &answe
     // If only its thorough health check got no answer, it is being asked plainly. After a 429, the primary probe may
     // have to wait for minutes.
     const bool isLimited = observation.outcome.kind == Outcome::Kind::RateLimited;
-    const bool isJudged = observation.spec->isPrimary && after != Reachability::Kind::Unknown;
+    const bool isJudged = after != Reachability::Kind::Unknown &&
+                          (observation.spec->isSlowByNature ||
+                           (observation.spec->isPrimary && !awaitsSlowHealth(target.settings, facts)));
     if (isJudged || isLimited)
         m_targets.markAsked(target);
     const int place = target.placeOf(answer.spec);

@@ -134,6 +134,11 @@ TEST_F(ClusterEditorTest, HidesTheFieldsOfOtherProductsUnlessTheyAreSet)
         EXPECT_FALSE(shows(name)) << name;
     in<QComboBox>(editor, "nodes[0].product").setCurrentText(words::product(u"wso2-apim"_s));
     EXPECT_TRUE(shows("nodes[0].role"));
+    EXPECT_EQ(in<QComboBox>(editor, "nodes[0].role").findText(u"Gitaly"_s), -1);
+    in<QComboBox>(editor, "nodes[0].product").setCurrentText(words::product(u"gitlab"_s));
+    in<QComboBox>(editor, "nodes[0].role").setCurrentText(u"Gitaly"_s);
+    in<QComboBox>(editor, "nodes[0].product").setCurrentText(words::product(u"generic"_s));
+    EXPECT_EQ(in(editor, "nodes[0].role").text(), u"gitaly"_s);
 }
 
 TEST_F(ClusterEditorTest, AsksBeforeDiscardingChanges)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/ClusterEditorRow.h"
 
+#include "cluster/Roles.h"
 #include "ui/models/Words.h"
 #include "ui/theme/Theme.h"
 
@@ -30,7 +31,7 @@ ClusterEditorRow::ClusterEditorRow(const Theme &theme, FormField field, const Cl
     auto *controls = new QHBoxLayout;
     controls->setSpacing(theme.unit(1));
     QWidget *control = nullptr;
-    if (isReference || m_field.kind == Kind::Choice || m_field.kind == Kind::Switch) {
+    if (isReference || isRole() || m_field.kind == Kind::Choice || m_field.kind == Kind::Switch) {
         makeChoice();
         controls->addWidget(control = m_choice, 3);
     }
@@ -41,7 +42,7 @@ ClusterEditorRow::ClusterEditorRow(const Theme &theme, FormField field, const Cl
         m_lines->setFixedHeight(fontMetrics().lineSpacing() * 5);
         m_lines->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         connect(m_lines, &QPlainTextEdit::textChanged, this, changed);
-    } else if (isReference || !control) {
+    } else if (isReference || isRole() || !control) {
         controls->addWidget(control = m_line = new QLineEdit(this), 3);
         m_line->setPlaceholderText(isReference ? tr("Its name, not the secret") : m_field.hint);
         connect(m_line, &QLineEdit::textChanged, this, changed);
@@ -94,6 +95,28 @@ void ClusterEditorRow::makeChoice()
     connect(m_choice, &QComboBox::currentIndexChanged, this, &ClusterEditorRow::onChosen);
 }
 
+/// A choice if the node's product has roles, otherwise any word.
+void ClusterEditorRow::offerRoles()
+{
+    const QString usual = m_draft.value(u"product"_s).toString();
+    m_field.choices = roleWords(m_draft.value(m_field.path.section(u'.', 0, 0))[u"product"].toString(usual));
+    const QSignalBlocker blocker(m_choice);
+    m_choice->clear();
+    m_choice->addItem(m_field.hint, QString());
+    for (const QString &word : std::as_const(m_field.choices))
+        m_choice->addItem(words::role(word), word);
+    QWidget *shown = m_choice;
+    QWidget *hidden = m_line;
+    if (m_field.choices.isEmpty())
+        std::swap(shown, hidden);
+    hidden->hide();
+    hidden->setObjectName(QString());
+    shown->show();
+    shown->setObjectName(m_field.path);
+    shown->setAccessibleName(m_field.label);
+    setFocusProxy(shown);
+}
+
 /// Scrolling through a form must not change the choices that pass under the pointer.
 bool ClusterEditorRow::eventFilter(QObject *watched, QEvent *event)
 {
@@ -127,7 +150,7 @@ void ClusterEditorRow::refreshReference()
 
 QJsonValue ClusterEditorRow::value() const
 {
-    if (!m_choice)
+    if (!m_choice || (isRole() && m_field.choices.isEmpty()))
         return m_field.fromText(m_line ? m_line->text() : m_lines->toPlainText());
     const QString chosen = m_choice->currentData().toString();
     if (chosen.isEmpty())
@@ -142,6 +165,8 @@ QJsonValue ClusterEditorRow::value() const
 void ClusterEditorRow::load()
 {
     const QSignalBlocker blocker(this);
+    if (isRole())
+        offerRoles();
     const QJsonValue stored = m_draft.value(m_field.path);
     QString text = m_field.toText(stored);
     QString chosen = m_field.kind == Kind::Switch && stored.isObject() ? u"on"_s : text;

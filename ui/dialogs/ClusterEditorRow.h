@@ -41,6 +41,8 @@ protected:
 
 private:
     void makeChoice();
+    bool isRole() const { return m_field.path.endsWith(u"].role"); }
+    void offerRoles();
     void onChosen();
     void refreshReference();
     QJsonValue value() const;

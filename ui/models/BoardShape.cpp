@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/BoardShape.h"
 
+#include "cluster/Roles.h"
 #include "diagnosis/Diagnosis.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartStates.h"
@@ -36,7 +37,8 @@ BoardShape::Part serverPart(int row, const TargetState &server)
 void linkNodes(BoardShape &shape, const BoardModel &model, const PartState &part)
 {
     // What all nodes fail with has a red chip, and their links are not to blame.
-    const bool isOfLink = !part.type->isEach && (part.target.isValid() || part.failing.size() < shape.nodes.size());
+    const bool isOfLink =
+        !part.type->isEach && (part.target.isValid() || part.failing.size() < servingNodeCount(*model.state(0).file));
     for (BoardShape::Part &node : shape.nodes) {
         const bool fails = std::ranges::count(part.failing, model.target(node.row)) > 0;
         if (fails && isOfLink) {
@@ -69,7 +71,7 @@ void linkParts(BoardShape &shape, const BoardModel &model)
 
 Path BoardShape::pathBetween(const TargetState &proxy, const TargetState &node)
 {
-    if (!proxy.facts.reachability.isLive())
+    if (!proxy.facts.reachability.isLive() || !servesUsers(node.settings))
         return Path::Unobserved;
     // A node that only times out may be cut off from this computer alone.
     const Reachability &own = node.facts.reachability;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/NodeFigures.h"
+#include "cluster/Roles.h"
 #include "ui/models/Words.h"
 #include <algorithm>
 #include <functional>
@@ -48,8 +49,7 @@ QString rangeOfPeers(const ClusterState &state, const TargetState &target, const
 {
     std::set<double> values;
     for (const TargetStatePtr &other : state.targets) {
-        const bool isPeer =
-            other->id != target.id && other->settings.isNode() && other->settings.product == target.settings.product;
+        const bool isPeer = other->id != target.id && arePeers(other->settings, target.settings);
         if (const auto value = measure.valueOf(*other); value && isPeer && other->facts.reachability.isLive())
             values.insert(*value);
     }

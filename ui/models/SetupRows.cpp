@@ -5,6 +5,7 @@
 #include "base/PlainText.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/state/Coverage.h"
 #include "health/state/SiteShape.h"
 #include "health/wording/CoverageWording.h"
@@ -53,7 +54,7 @@ SetupRow credentialRow(const ClusterState &state)
     SetupRow row{RowKind::Credential, RowStatus::Open, SetupRow::tr("Not entered")};
     for (const TargetStatePtr &node : state.targets) {
         const ProductProfile &profile = profileOf(node->settings.product);
-        if (!node->settings.isNode() || profile.credential == ProductProfile::Needs::Nothing ||
+        if (!servesUsers(node->settings) || profile.credential == ProductProfile::Needs::Nothing ||
             profile.lacksCredential(node->settings))
             continue;
         if (row.status == RowStatus::Open)

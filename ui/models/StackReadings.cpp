@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/StackReadings.h"
+#include "cluster/Roles.h"
 #include "stacks/Places.h"
 #include "ui/models/Words.h"
 #include "watch/inspection/GoroutineInspector.h"
@@ -95,7 +96,7 @@ QString StackReadings::peerOf(const TargetState &node) const
     const ClusterStatePtr state = m_live.state(m_cluster);
     for (const TargetStatePtr &other : state->targets) {
         if (other->id != node.id && other->state == State::Ok && other->goroutines &&
-            other->settings.product == node.settings.product)
+            arePeers(other->settings, node.settings))
             return other->settings.name;
     }
     return {};

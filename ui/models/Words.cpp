@@ -3,6 +3,7 @@
 #include "ui/models/Words.h"
 
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -148,6 +149,12 @@ QString role(const QString &name)
         return Words::tr("Control Plane");
     if (name == u"all-in-one")
         return Words::tr("All-in-one");
+    for (const ProductProfile &profile : productProfiles()) {
+        for (const NodeRole &each : rolesOf(profile.name)) {
+            if (each.name == name && !each.title.isEmpty())
+                return each.title;
+        }
+    }
     return Wording::plain(name, 40);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/Readings.h"
+#include "cluster/Roles.h"
 #include "health/state/Databases.h"
 #include "ui/models/TileContent.h"
 #include "ui/models/Words.h"
@@ -151,7 +152,9 @@ CardLines Readings::of(const ClusterState &state, const Problem &problem)
     const TargetSettings &blamed = state.target(problem.affected().front()).settings;
     for (const TargetStatePtr &peer : state.targets) {
         const bool isPeer = blamed.isDatabase ? peer->settings.isDatabase
-                                              : peer->settings.isNode() && peer->settings.product == blamed.product;
+                                              : (blamed.isNode() ? arePeers(peer->settings, blamed)
+                                                                 : servesUsers(peer->settings) &&
+                                                                       peer->settings.product == blamed.product);
         if (rows.size() < wanted && isPeer && !std::ranges::binary_search(problem.affected(), peer->id))
             add(*peer, Tone::Neutral);
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
 #include "audit/Version.h"
+#include "cluster/Roles.h"
 #include "health/state/Balancer.h"
 
 #include <QJsonArray>
@@ -36,6 +37,8 @@ public:
         std::set<std::size_t> known; // indexes of servers that are nodes
         std::vector<std::pair<const TargetState *, const NginxServer *>> found;
         for (const TargetState *node : input.nodes()) {
+            if (!servesUsers(node->settings))
+                continue;
             const NginxServer *server = nullptr;
             for (std::size_t i = 0; i < route->servers.size(); ++i) {
                 if (isServerOf(route->servers[i], *node)) {

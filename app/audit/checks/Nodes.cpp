@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
+#include "cluster/Roles.h"
 #include "health/wording/CauseWording.h"
 
 #include <QHostAddress>
@@ -44,6 +45,34 @@ public:
         return input.say(Grade::Fail,
                          {QT_TR_NOOP("fewer than two nodes are running, so nothing takes over when one stops")}, {},
                          evidence);
+    }
+
+    static Verdict roles(const AuditInput &input)
+    {
+        const std::vector<const TargetState *> live = input.liveNodes();
+        Tally tally(input);
+        for (const TargetState *node : input.nodes()) {
+            const NodeRole &role = nodeRole(node->settings);
+            // As Praefect does for Gitaly.
+            const bool mayBeReplicated =
+                role.hasOwnData && std::ranges::any_of(live, [&role](const TargetState *other) {
+                    return nodeRole(other->settings).part == role.part && !nodeRole(other->settings).hasOwnData;
+                });
+            const auto has = [&](auto relation) {
+                return std::ranges::any_of(live, [&](const TargetState *other) {
+                    return other != node && relation(node->settings, other->settings);
+                });
+            };
+            if (!role.isWatchedOnly)
+                tally.add(*node,
+                          has(standsIn)                      ? Grade::Pass
+                          : mayBeReplicated && has(arePeers) ? Grade::Unknown
+                                                             : Grade::Warn,
+                          node->settings.role);
+        }
+        return tally.verdict({.pass = {QT_TR_NOOP("every node has a running peer of its role")},
+                              .unknown = {QT_TR_NOOP("it is unknown whether the data of {nodes} is replicated")},
+                              .warn = {QT_TR_NOOP("no node of the same role can take over from {nodes}")}});
     }
 
     static Verdict answer(const AuditInput &input)
@@ -125,7 +154,12 @@ public:
             const auto home = std::find_if(byMachine.begin(), byMachine.end(), [node](const auto &entry) {
                 return std::find(entry.second.begin(), entry.second.end(), node) != entry.second.end();
             });
-            const bool isShared = home != byMachine.end() && home->second.size() > 1;
+            const bool isShared =
+                home != byMachine.end() && std::ranges::count_if(home->second, [node](const TargetState *other) {
+                                               return other == node ||
+                                                      (servesUsers(node->settings) && servesUsers(other->settings)) ||
+                                                      arePeers(node->settings, other->settings);
+                                           }) > 1;
             // Different addresses may still belong to one machine; only the boot id is proof.
             tally.add(*node, isShared ? Grade::Warn : bootOf(*node).isEmpty() ? Grade::Unknown : Grade::Pass);
         }
@@ -167,6 +201,7 @@ public:
     }
 
     static Verdict capacity(const AuditInput &input);
+    static Verdict capacityOf(const AuditInput &input, const std::vector<const TargetState *> &live);
     static Verdict findings(const AuditInput &input);
 
 private:
@@ -249,14 +284,30 @@ std::vector<Share> sharesWithoutOne(const AuditInput &input, const std::vector<c
 
 Verdict NodeChecks::capacity(const AuditInput &input)
 {
-    constexpr double High = 0.8;
     const std::vector<const TargetState *> live = input.liveNodes();
+    std::map<QString, std::vector<const TargetState *>> byRole;
+    for (const TargetState *node : live)
+        byRole[node->settings.role].push_back(node);
+    std::optional<Verdict> worst;
+    for (const auto &[role, peers] : byRole) {
+        if (peers.size() < 2 || nodeRole(peers.front()->settings).hasOwnData) // see roles()
+            continue;
+        if (Verdict verdict = capacityOf(input, peers); !worst || verdict.result > worst->result)
+            worst = std::move(verdict);
+    }
+    if (worst)
+        return *worst;
+    return live.size() == input.nodes().size()
+               ? input.say(live.size() < 2 ? Grade::Fail : Grade::Warn,
+                           {QT_TR_NOOP("no other node could take over the load")})
+               : input.unknown(Needs::Answer,
+                               {QT_TR_NOOP("it is unknown whether another node could take over the load")});
+}
+
+Verdict NodeChecks::capacityOf(const AuditInput &input, const std::vector<const TargetState *> &live)
+{
+    constexpr double High = 0.8;
     const Phrases &phrases = input.phrases();
-    if (live.size() < 2)
-        return live.size() + 1 > input.nodes().size()
-                   ? input.say(Grade::Fail, {QT_TR_NOOP("no other node could take over the load")})
-                   : input.unknown(Needs::Answer,
-                                   {QT_TR_NOOP("it is unknown whether another node could take over the load")});
     const std::vector<Share> shares = sharesWithoutOne(input, live);
     QStringList high;
     QJsonObject evidence;
@@ -336,6 +387,10 @@ std::span<const AuditRow> nodeChecks()
          .judge = NodeChecks::count,
          .matters = OneAway,
          .blocks = Upgrade | RemoveNode,
+         .isOfMattermost = false},
+        {.id = "nodes.roles",
+         .source = {docs::Availability, "Infrastructure"},
+         .judge = NodeChecks::roles,
          .isOfMattermost = false},
         {.id = "nodes.answer",
          .source = {docs::Availability, "Review cluster status"},

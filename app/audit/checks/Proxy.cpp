@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
+#include "cluster/Roles.h"
 
 #include <algorithm>
 
@@ -44,6 +45,8 @@ public:
         }
         Tally tally(input);
         for (const TargetState *node : input.nodes()) {
+            if (!servesUsers(node->settings))
+                continue;
             const auto count = counts.find(node->id);
             const bool isReached = count != counts.end() && count->second > 0;
             tally.add(*node, isReached ? Grade::Pass : Grade::Unknown, {},

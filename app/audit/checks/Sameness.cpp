@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
+#include "cluster/Roles.h"
 
 #include <algorithm>
 #include <map>
@@ -127,12 +128,15 @@ private:
         const auto valueNow = [&valueOf](const TargetState &node) -> std::optional<QString> {
             return node.facts.reachability.isLive() ? valueOf(node) : std::nullopt;
         };
-        for (const TargetState *node : input.nodes()) {
+        // The rules compare the other roles, as far as these tell their values.
+        std::vector<const TargetState *> nodes = input.nodes();
+        std::erase_if(nodes, [](const TargetState *node) { return !servesUsers(node->settings); });
+        for (const TargetState *node : nodes) {
             if (const std::optional<QString> value = valueNow(*node))
                 ++values[*value];
         }
         Tally tally(input);
-        for (const TargetState *node : input.nodes()) {
+        for (const TargetState *node : nodes) {
             const std::optional<QString> value = valueNow(*node);
             tally.add(*node,
                       !value              ? Grade::Unknown

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Checks.h"
+#include "cluster/Roles.h"
 #include "diagnosis/checks/Examination.h"
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "health/rules/Starvation.h"
@@ -39,9 +40,9 @@ void nameTheOthers(std::vector<Step> &steps, const Problem &problem, const Phras
     const std::vector<Node> &nodes = phrases.file()->nodes;
     const Family family = familyOf(problem.cause().code);
     // A component that fails on all nodes is one thing to mend.
-    const bool isOwn =
-        family == Family::Nodes || family == Family::Load || family == Family::Answers ||
-        ((family == Family::Components || family == Family::Logs) && problem.blamed.size() < nodes.size());
+    const bool isOwn = family == Family::Nodes || family == Family::Load || family == Family::Answers ||
+                       ((family == Family::Components || family == Family::Logs) &&
+                        problem.blamed.size() < servingNodeCount(*phrases.file()));
     if (!isOwn || std::ranges::any_of(problem.blamed, [&nodes](TargetId id) { return id.index() >= nodes.size(); }))
         return;
     std::vector<TargetId> others = problem.blamed;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/outcomes/Witnesses.h"
 
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/activities/ActivityStates.h"
 #include "health/catalogue/Sources.h"
@@ -23,7 +24,7 @@ qint64 utcMsOf(const ClusterState &state, TimePoint at)
 
 bool isServingNode(const TargetStatePtr &each)
 {
-    return each->settings.isNode() && each->facts.reachability.failure == NetFailure::None &&
+    return servesUsers(each->settings) && each->facts.reachability.failure == NetFailure::None &&
            !isBehindDeadEnd(each->facts);
 }
 
@@ -32,7 +33,7 @@ TimePoint allAwaySince(const ClusterState &state)
 {
     std::set<TimePoint> times;
     for (const TargetStatePtr &each : state.targets) {
-        if (each->settings.isNode() && !each->facts.reachability.isLive())
+        if (servesUsers(each->settings) && !each->facts.reachability.isLive())
             times.insert(each->facts.reachability.silentSince);
     }
     return times.empty() ? state.at : *times.lower_bound(*times.rbegin() - state.file->interval);
@@ -168,7 +169,7 @@ void Witnesses::readNodes(const ClusterState &state)
                               .isConfirmed = true});
     for (const TargetStatePtr &node : state.targets) {
         const TargetFacts &facts = node->facts;
-        if (!node->settings.isNode())
+        if (!servesUsers(node->settings))
             continue;
         const Outcome *last =
             state.file->hasProxy() || isAnyServing != isServingNode(node) ? nullptr : lastResultOf(facts, isAnyServing);

@@ -3,6 +3,7 @@
 #include "health/activities/ActivityStates.h"
 
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/Doubts.h"
 #include "health/parts/PartSubject.h"
@@ -181,7 +182,7 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
     const ClusterState &stable = stableOf(state);
     std::map<QString, ProductSight> products;
     for (const TargetStatePtr &target : stable.targets) {
-        if (!target->settings.isNode())
+        if (!servesUsers(target->settings))
             continue;
         if (ProductSight &sight = products[target->settings.product];
             target->facts.reachability.isLive() && !state.isOffline && !state.isPaused) {

@@ -8,6 +8,8 @@
 #include "cluster/Operations.h"
 #include "cluster/Pods.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
+#include "health/catalogue/PackageCommands.h"
 #include "health/catalogue/PodSteps.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/catalogue/Wso2Steps.h"
@@ -58,6 +60,8 @@ QString urlOf(const TargetSettings &settings)
 
 QString healthPathOf(const TargetSettings &settings)
 {
+    if (const QString &path = nodeRole(settings).healthPath; !path.isEmpty())
+        return path;
     if (const QString &path = profileOf(settings.product).healthPath; !path.isEmpty())
         return path;
     return settings.url.path().isEmpty() ? u"/"_s : settings.url.path(QUrl::FullyEncoded);
@@ -105,6 +109,42 @@ bool startsServer(const StepCommand &command)
            text == "{service.retry}"_L1 || text.endsWith(" up -d"_L1);
 }
 
+/// Fits a step to a package with services of its own. `command` holds the new text.
+void fitToPackage(StepText &step, QByteArray &command, const TargetSettings &node, Code code)
+{
+    const QString usual = QString::fromUtf8(step.command.text);
+    const bool isLog = step.command.does == Does::ReadLog;
+    if (isLog && code == Code::NodeUnreachable) // the unit's journal tells why nothing runs
+        return;
+    const QString own = forPackage(usual, node, nodeRole(node).service.isEmpty() ? u"node"_s : u"service"_s);
+    if (own == usual)
+        return;
+    command = own.toUtf8();
+    step.command.text = command.constData();
+    if (isLog)
+        step.text = SharedSteps::Log.text;
+    else if (!servesUsers(node))
+        step.text = QT_TRANSLATE_NOOP("Wording",
+                                      "If it does not recover, restart only this service. That interrupts its work.");
+}
+
+/// The same for the database that such a package brings. True if it is only assumed to be that one.
+bool fitToBundledDatabase(StepText &step, QByteArray &command, const ClusterFile &file, const TargetSettings &server)
+{
+    const QString usual = QString::fromUtf8(step.command.text);
+    const TargetSettings first = file.settings(TargetId{0});
+    const QString own = first.product == file.product ? forPackage(usual, first, u"database") : usual;
+    if (own == usual)
+        return false;
+    command = own.toUtf8();
+    step.command.text = command.constData();
+    for (TargetId id{0}; server.isDatabase && file.isNode(id); ++id.value) {
+        if (hostOf(file.settings(id)) == hostOf(server))
+            return false;
+    }
+    return true;
+}
+
 const char *withoutShell(Does does, bool isServerKnown)
 {
     if (does != Does::Query)
@@ -127,7 +167,8 @@ AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding) : m
         const TargetId id{static_cast<int>(i)};
         const bool isNamed = std::find(finding.targets.begin(), finding.targets.end(), id) != finding.targets.end();
         const QString &own = file.nodes[i].product;
-        if (isNamed || id == first || (own.isEmpty() ? file.product : own) != m_node.product)
+        if (isNamed || id == first || (own.isEmpty() ? file.product : own) != m_node.product ||
+            (m_node.isNode() ? file.nodes[i].role != m_node.role : !nodeRole(file, file.nodes[i]).servesUsers))
             continue;
         m_peer = file.settings(id);
         break;
@@ -213,6 +254,8 @@ QString AdviceContext::ofNode(QStringView name) const
     if (name == u"serviceUser")
         return profileOf(m_node.product).host.user.isEmpty() ? m_node.install.service
                                                              : profileOf(m_node.product).host.user;
+    if (name == u"roleService")
+        return nodeRole(m_node).service;
     if (name == u"installPath")
         return m_node.install.path;
     if (name == u"dataFolder")
@@ -319,6 +362,9 @@ Step AdviceContext::step(const StepText &shared) const
     const bool hidesLog = profileOf(m_node.product).logsDataSource;
     if (hidesLog && step.command.does == Does::ReadLog)
         step = {SharedSteps::SavedLog.text, SharedSteps::SavedLog.command, step.where, step.source};
+    QByteArray command;
+    if (m_node.isNode())
+        fitToPackage(step, command, m_node, m_finding.code);
     Step result;
     const QString text = filled(m_phrases.text({step.text}), [this](QStringView name) {
         const QString known = value(name);
@@ -336,6 +382,10 @@ Step AdviceContext::step(const StepText &shared) const
     const bool isOnDatabase = step.where == Where::Database || (step.where == Where::Node && m_node.isDatabase);
     // Clouds and operators give no shell on their database servers.
     const bool isFromAfar = step.command.text && isOnDatabase && !offersShell(word(u"manager"));
+    if (isOnDatabase && !isFromAfar && fitToBundledDatabase(step, command, *m_phrases.file(), m_node))
+        result.text =
+            m_phrases.say({QT_TRANSLATE_NOOP("Wording", "{step} The command assumes the bundled PostgreSQL.")},
+                          {{"step", result.text}});
     if (step.command.text && (!isFromAfar || result.does == Does::Query))
         result.command = rendered(step.command, isFromAfar);
     if (isFromAfar) {

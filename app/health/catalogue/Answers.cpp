@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Wso2Steps.h"
 
@@ -133,10 +134,16 @@ public:
          "uptime; nproc; free -m", Where::Node},
         SharedSteps::Local,
     };
+    static constexpr StepText slowPortus[] = {
+        {QT_TR_NOOP("Its health check waits for the registry, Clair, LDAP and the database. See which of them hangs "
+                    "before you touch Portus.")}};
+
     static Steps slowAdvice(const AdviceContext &s)
     {
         if (s.has(u"starved"))
             return Steps(starved).subspan(s.hasPeer() ? 0 : 1);
+        if (s.has(u"timeout") && s.profile().healthTimeouts > 0 && s.word(u"endpoint").endsWith(u"health"))
+            return slowPortus;
         const Steps gateway =
             s.word(u"endpoint").endsWith("/health-check"_L1) ? Steps(Wso2Steps::silentTraffic) : slowWso2;
         return s.byProduct({{"mattermost", slowMattermost}, {"wso2-apim", gateway}, {"wso2", slowWso2}}, slowOther);

@@ -33,6 +33,11 @@ public:
 
     static constexpr auto Either = "database or filestore"_L1;
 
+    static bool isMigration(const QJsonObject &evidence)
+    {
+        return evidence[u"component"] == "migrations"_L1 && !evidence.contains(u"message");
+    }
+
     static QString failed(const FindingText &s)
     {
         const QString name = s.word(u"component", 64);
@@ -55,6 +60,10 @@ public:
             return withWords(s, ofPart, s.word(u"message"));
         if (s.has(u"symptom"))
             clause = QT_TR_NOOP("test files fail on {nodes}");
+        else if (isMigration(s.evidence()))
+            clause = QT_TR_NOOP("a database migration is pending for {nodes}");
+        else if (name == u"repositories" && hasInstance)
+            clause = QT_TR_NOOP("{nodes} cannot serve some repositories of {instance}");
         else if (name.endsWith(".car"_L1))
             clause = QT_TR_NOOP("CApp {component} fails on {nodes}");
         else if (name.startsWith("port "_L1))
@@ -76,6 +85,8 @@ public:
             return s.say({QT_TR_NOOP("database or file store hangs")});
         if (s.has(u"symptom"))
             return s.say({QT_TR_NOOP("test files fail")});
+        if (isMigration(s.evidence()))
+            return s.say({QT_TR_NOOP("migration pending")});
         const QString brief = name.startsWith("port "_L1) ? QString() : partBrief(s);
         return brief.isEmpty() ? s.say({QT_TR_NOOP("{component} failed")}, {{"component", name}}) : brief;
     }
@@ -143,11 +154,34 @@ public:
     static constexpr StepText otherPart[] = {
         {QT_TR_NOOP("The node's log says what it tried and how that failed."), serviceCommand::Log, Where::Node},
     };
+    static constexpr StepText migration[] = {
+        {QT_TR_NOOP("List the migrations that have not run."),
+         "sudo gitlab-rake db:migrate:status | grep -w down",
+         Where::Node,
+         {docs::GitLabMaintenance, "Run incomplete database migrations"}},
+        {QT_TR_NOOP("If an upgrade is under way, finish it. Otherwise back up the database, run them on one node, and "
+                    "restart Puma and Sidekiq on all."),
+         "sudo gitlab-rake db:migrate", Where::Node},
+    };
+    static constexpr StepText repositories[] = {
+        {QT_TR_NOOP("See which Gitaly nodes hold the newest copies, and bring those back."),
+         "sudo -u git /opt/gitlab/embedded/bin/praefect -config /var/opt/gitlab/praefect/config.toml dataloss",
+         Where::Node},
+    };
+    static constexpr StepText registryStorage[] = {
+        {QT_TR_NOOP("The registry answers, but with an error, as it does when it cannot read its storage. Check that "
+                    "folder or bucket. The registry's log and /debug/health on its debug port name the reason.")},
+    };
+
     static Steps failedAdvice(const AdviceContext &s)
     {
         const QString part = s.word(u"component");
         if (part == Either && s.profile().hasEnhancedPing)
             return databaseOrFiles;
+        if (isMigration(s.evidence()) || part == u"repositories")
+            return s.byProduct({{"gitlab", part == u"repositories" ? Steps(repositories) : migration}}, otherPart);
+        if (s.word(u"message") == u"registry is not reachable") // Portus has other words for no answer
+            return registryStorage;
         const QString reason = trafficReason(s.evidence());
         const bool isSilent = reason == apiTraffic::Hangs || reason == "no answer in time"_L1;
         const Steps wso2 = part.endsWith(".car"_L1)      ? Steps(capp)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/Roles.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/HostRows.h"
 #include "health/catalogue/Reasons.h"
@@ -102,6 +103,12 @@ public:
         {QT_TR_NOOP("The last errors of GitLab's web server name the reason."),
          "sudo tail -n 20 /var/log/gitlab/nginx/error.log", Where::Node},
     };
+    static constexpr StepText ofGitLabService[] = {
+        {QT_TR_NOOP("See whether the service runs.\ndown, or only seconds of uptime: read its log; run: in gitlab.rb, "
+                    "let port {port} listen on an address that this computer can reach."),
+         "sudo gitlab-ctl status {roleService}", Where::Node},
+        {SharedSteps::Log.text, "sudo tail -n 20 /var/log/gitlab/{roleService}/current", Where::Node},
+    };
     static constexpr StepText refusedByWso2[] = {
         {QT_TR_NOOP("See on which ports the server listens.\nAll shifted by the same number: set portOffset in the "
                     "cluster file; no ports: it is still starting, or has stopped."),
@@ -133,6 +140,7 @@ public:
          serviceCommand::Restart, Where::Node},
     };
     static constexpr StepText silentMattermost[] = {silent[0], silent[1], SharedSteps::Goroutines};
+    static constexpr StepText silentOrBusy[] = {SharedSteps::Blocked, silent[2]};
     static constexpr StepText silentWso2[] = {silent[0], silent[1], Wso2Steps::ThreadDump};
     static constexpr StepText allSilent[] = {
         {QT_TR_NOOP("No node answers, so check the network first.\n0: the public address answers, and only the nodes' "
@@ -170,12 +178,16 @@ public:
             return unresolved;
         if (kind == "reset"_L1 || kind == "closed"_L1)
             return cutOff;
+        if (s.evidence()[u"seemsBusy"].toBool())
+            return silentOrBusy;
         if (kind == "timeout"_L1)
             return s.isEveryone() ? Steps(allSilent)
                                   : s.byProduct({{"mattermost", silentMattermost}, {"wso2", silentWso2}}, silent);
-        const Steps closed = s.isContainer()
-                                 ? Steps(refusedByContainer)
-                                 : s.byProduct({{"gitlab", refusedByGitLab}, {"wso2", refusedByWso2}}, refused);
+        const Steps closed =
+            s.isContainer() ? Steps(refusedByContainer)
+                            : s.byProduct({{"gitlab", servesUsers(s.node()) ? Steps(refusedByGitLab) : ofGitLabService},
+                                           {"wso2", refusedByWso2}},
+                                          refused);
         return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}}, closed) : closed;
     }
 
@@ -260,6 +272,8 @@ public:
             return refusedUrl;
         if (s.isContainer())
             return unhealthyContainer;
+        if (!nodeRole(s.node()).service.isEmpty())
+            return Steps(ofGitLabService).last(1);
         return s.byProduct({{"mattermost", unhealthyMattermost}, {"gitlab", unhealthyGitLab}, {"wso2", unhealthyWso2}},
                            unhealthyOther);
     }

@@ -3,6 +3,7 @@
 #include "health/parts/PartStates.h"
 
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/activities/Activity.h"
 #include "health/parts/PartSubject.h"
 #include "health/parts/PartUses.h"
@@ -24,7 +25,7 @@ public:
     std::vector<PartState> find()
     {
         for (const TargetStatePtr &target : m_state.targets) {
-            m_live += target->settings.isNode() && target->facts.reachability.isLive() ? 1 : 0;
+            m_live += countsForUsers(*m_state.file, target->id) && target->facts.reachability.isLive() ? 1 : 0;
             if (target->settings.isProxy || target->settings.isDatabase)
                 addTarget(*target);
         }

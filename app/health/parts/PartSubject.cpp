@@ -3,6 +3,7 @@
 #include "health/parts/PartSubject.h"
 
 #include "cluster/NodeAddress.h"
+#include "cluster/Roles.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
@@ -167,7 +168,7 @@ bool isPartToBlame(const ClusterFile &file, const Finding &finding)
     const PartSubject subject = PartSubject::of(finding);
     return subject.failing() && subject.sign != Sign::Own &&
            (finding.targets.empty() || finding.evidence[u"shared"].toBool() ||
-            (file.nodes.size() > 1 && finding.targets.size() == file.nodes.size()));
+            (finding.targets.size() > 1 && finding.targets.size() >= servingNodeCount(file)));
 }
 
 std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, const Finding &effect)

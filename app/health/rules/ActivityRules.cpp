@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/ActivityRules.h"
 
+#include "cluster/Roles.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityStates.h"
 #include "health/activities/Doubts.h"
@@ -22,7 +23,7 @@ std::vector<TargetId> countingNodes(const RuleInput &input, const WayReading &re
         const auto &metrics = each.facts->metrics;
         const bool counts = metrics && !metrics->value.isProfile &&
                             (metrics->isCurrent || input.now - metrics->at <= RequestHistory::Longest);
-        if (each.settings->isNode() && each.settings->product == reading.way->activity->product &&
+        if (servesUsers(*each.settings) && each.settings->product == reading.way->activity->product &&
             (counts || reading.isLogged) &&
             (each.isLive() || each.facts->reachability.kind == Reachability::Kind::Doubtful))
             nodes.push_back(each.id);
@@ -167,7 +168,7 @@ bool isServiceAway(const RuleInput &input)
     const Outcome *atProxy =
         input.file->hasProxy() ? lastResultOf(*input.target(input.file->proxyId()).facts) : nullptr;
     const auto answers = [](const TargetInput &each) {
-        return each.settings->isNode() && each.facts->reachability.failure == NetFailure::None;
+        return servesUsers(*each.settings) && each.facts->reachability.failure == NetFailure::None;
     };
     return (atProxy && !atProxy->isFromNode && isOfSilentNode(atProxy->status)) ||
            std::ranges::none_of(input.targets, answers);

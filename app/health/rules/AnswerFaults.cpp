@@ -26,7 +26,7 @@ bool isMetrics(const QString &probe)
 /// have theirs, too: it is a node behind the proxy that hangs.)
 bool isSilenceToldElsewhere(const QString &probe)
 {
-    return isMetrics(probe) || probe == "gossip"_L1;
+    return isMetrics(probe) || probe == "gossip"_L1 || probe.startsWith("migrations"_L1);
 }
 
 /// The code for an unusable answer; absent if there is none.

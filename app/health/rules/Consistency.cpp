@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/Roles.h"
 #include "health/ConfigDifference.h"
 #include "health/rules/Rules.h"
 
@@ -213,9 +214,27 @@ void addLackedItems(const RuleInput &input, const ByKeyAndNode &values, const QS
 
 } // namespace
 
+/// The roles of a product run one program, except for Go services, whose numbers are their own.
+static std::vector<std::vector<TargetId>> nodesByProgram(const RuleInput &input)
+{
+    std::vector<std::vector<TargetId>> groups;
+    std::map<QString, std::size_t> places;
+    for (const std::vector<TargetId> &peers : input.peers) {
+        if (peers.empty())
+            continue;
+        const TargetSettings &first = *input.target(peers.front()).settings;
+        const auto [place, isNew] =
+            places.try_emplace(nodeRole(first).isGo ? first.role : first.product, groups.size());
+        std::vector<TargetId> &group = isNew ? groups.emplace_back() : groups[place->second];
+        const auto added = group.insert(group.end(), peers.begin(), peers.end());
+        std::ranges::inplace_merge(group, added);
+    }
+    return groups;
+}
+
 static void ruleVersion(const RuleInput &input, Findings &findings)
 {
-    for (const auto &peers : input.peers) {
+    for (const auto &peers : nodesByProgram(input)) {
         const Grouping grouping = groupBy(input, peers, [](const TargetInput &t) { return fit(versionOf(t)); });
         if (grouping.differs()) {
             findings.add(Code::VersionMismatch, grouping.named, grouping.evidence(input, u"versions"_s));

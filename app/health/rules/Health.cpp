@@ -65,6 +65,15 @@ bool isHeard(const TargetInput &target, const QString &probe)
     return outcome != target.facts->outcomes.end() && outcome->second.answered();
 }
 
+/// The check of the migrations also fails without the database or the cache, which its control asks.
+bool lacksControl(const TargetFacts &facts, const QString &probe)
+{
+    if (probe != u"migrations")
+        return false;
+    const auto control = facts.outcomes.find(u"migrations.control"_s);
+    return control == facts.outcomes.end() || control->second.status != 200 || hasFailedComponent(facts);
+}
+
 std::optional<double> goroutinesOf(const TargetFacts &facts)
 {
     const MetricsFact *metrics = current(facts.metrics);
@@ -269,7 +278,7 @@ static void ruleComponents(const RuleInput &input, Findings &findings)
             gather(target, *components, false);
         for (const auto &[probe, known] : target.facts->components) {
             if (known.isCurrent && !probe.startsWith(u"test.") && isHeard(target, probe) &&
-                !isStillClosed(target, probe, input.now))
+                !lacksControl(*target.facts, probe) && !isStillClosed(target, probe, input.now))
                 gather(target, known.value.components, probe.startsWith(u"canary."));
         }
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/PartRules.h"
 
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/parts/PartSubject.h"
 #include "health/parts/PartUses.h"
@@ -152,17 +153,20 @@ void addPartFacts(const RuleInput &input, Findings &findings)
     }
     for (auto [finding, part] : concerned) {
         const TargetInput &node = input.target(finding->targets.empty() ? TargetId{0} : finding->targets.front());
-        const auto peers = std::ranges::find_if(input.peers, [&](const std::vector<TargetId> &each) {
-            return !each.empty() && input.target(each.front()).settings->product == node.settings->product;
-        });
-        if (peers == input.peers.end())
+        std::vector<TargetId> users; // all roles that serve users share the parts
+        for (const std::vector<TargetId> &peers : input.peers) {
+            const TargetSettings *first = peers.empty() ? nullptr : input.target(peers.front()).settings;
+            if (first && first->product == node.settings->product && servesUsers(*first))
+                users.insert(users.end(), peers.begin(), peers.end());
+        }
+        if (users.empty())
             continue;
         const std::set<TargetId> &failing = witnesses[keyOf(*finding)];
-        if (failing.size() > 1 && finding->targets.size() < input.file->nodes.size() &&
-            std::ranges::includes(failing, *peers))
+        if (failing.size() > 1 && finding->targets.size() < servingNodeCount(*input.file) &&
+            std::ranges::all_of(users, [&failing](TargetId id) { return failing.contains(id); }))
             finding->evidence.insert(u"shared", true);
         const ConfigFact *config =
-            current(node.facts->config) ? current(node.facts->config) : newestSettings(factsOfNodes(input, *peers));
+            current(node.facts->config) ? current(node.facts->config) : newestSettings(factsOfNodes(input, users));
         for (const PartKind &driver : partKinds()) {
             const QJsonObject keys =
                 PartSubject{part}.isSamePart({&driver}) ? driver.settingsIn(config) : QJsonObject();

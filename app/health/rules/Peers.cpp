@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
 #include "health/tracking/LineFit.h"
@@ -280,7 +281,8 @@ static void ruleGoroutinesAbovePeers(const RuleInput &input, Findings &findings)
 {
     for (const auto &peers : input.peers) {
         const auto counts = figuresOf(input, peers, goroutinesOf);
-        if (counts.size() < 2)
+        // Nodes with different data have different loads.
+        if (counts.size() < 2 || nodeRole(*input.target(peers.front()).settings).hasOwnData)
             continue;
         const double each = goroutinesPerWebSocket(input, counts);
         // A node that has just started may not count WebSockets until its first client comes.
@@ -294,7 +296,7 @@ static void ruleGoroutinesAbovePeers(const RuleInput &input, Findings &findings)
             const bool areClientsKnown = goroutinesWithoutClientsOf(target, each).has_value();
             const double others = (areClientsKnown ? median : medianOfAll).without(compared[i].value).value_or(0);
             const double explained = areClientsKnown ? 0 : dumpedOfWebSockets(target, counts[i].value);
-            if (!(compared[i].value - explained > input.rules().peerFactor * others))
+            if (counts[i].value <= IdleServer || !(compared[i].value - explained > input.rules().peerFactor * others))
                 continue;
             QJsonObject evidence{{u"goroutines"_s, counts[i].value},
                                  {u"median"_s, medianOfAll.without(counts[i].value).value_or(0)},

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/Roles.h"
 #include "health/rules/Rules.h"
 
 #include <algorithm>
@@ -55,7 +56,7 @@ TimePoint lastReturnOf(const RuleInput &input)
     TimePoint last = TimePoint::min();
     for (const TargetInput &target : input.targets) {
         const Reachability &reachability = target.facts->reachability;
-        if (target.settings->isNode() && target.isLive() && reachability.beganWhileWatched)
+        if (servesUsers(*target.settings) && target.isLive() && reachability.beganWhileWatched)
             last = std::max(last, reachability.answersSince);
     }
     return last;
@@ -66,7 +67,7 @@ bool wasNodeAway(const RuleInput &input, TimePoint at)
 {
     return std::any_of(input.targets.begin(), input.targets.end(), [at](const TargetInput &target) {
         const Reachability &reachability = target.facts->reachability;
-        return target.settings->isNode() && target.isLive() && reachability.beganWhileWatched &&
+        return servesUsers(*target.settings) && target.isLive() && reachability.beganWhileWatched &&
                at >= reachability.silentSince - target.settings->interval && at < reachability.answersSince;
     });
 }
@@ -98,7 +99,7 @@ std::vector<TargetId> hangingNodes(const RuleInput &input)
     std::vector<TargetId> nodes;
     for (const TargetInput &target : input.targets) {
         const Reachability &reachability = target.facts->reachability;
-        if (target.settings->isNode() && target.settings->product == product &&
+        if (servesUsers(*target.settings) && target.settings->product == product &&
             reachability.kind == Reachability::Kind::Down && reachability.failure == NetFailure::Timeout)
             nodes.push_back(target.id);
     }
@@ -179,7 +180,7 @@ Members membersOf(const RuleInput &input, const QString &product)
 {
     Members members;
     for (const TargetInput &target : input.targets) {
-        if (!target.settings->isNode() || target.settings->product != product)
+        if (!servesUsers(*target.settings) || target.settings->product != product)
             continue;
         members.canBeTold = members.canBeTold && !target.facts->isUnidentified;
         if (target.hasList()) {
@@ -225,9 +226,9 @@ static void ruleProxyStranger(const RuleInput &input, Findings &findings)
     }
     // Without a member list, the cluster may have nodes that the file lacks. Then only a proxy that never leads to a
     // node of the file is conspicuous.
-    const auto nodes =
-        static_cast<std::size_t>(std::count_if(input.targets.begin(), input.targets.end(),
-                                               [](const TargetInput &target) { return target.settings->isNode(); }));
+    const auto nodes = static_cast<std::size_t>(
+        std::count_if(input.targets.begin(), input.targets.end(),
+                      [](const TargetInput &target) { return servesUsers(*target.settings); }));
     const bool isProven =
         members.areKnown ? share.bad >= 2 : share.bad == connections && share.bad >= connectionsToJudge(nodes);
     if (!isProven)

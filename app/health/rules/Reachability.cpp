@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
+#include "health/rules/WayOfUsers.h"
 #include "net/StockCertificate.h"
 #include "net/SystemProxy.h"
 
@@ -229,6 +232,8 @@ QJsonObject outageEvidence(const RuleInput &input, const TargetInput &target)
         break;
     case NetFailure::Timeout:
         evidence.insert(u"timeoutMs"_s, static_cast<qint64>(target.settings->timeout.count()));
+        if (profileOf(target.settings->product).sharesThreads && servesUsers(*target.settings))
+            evidence.insert(u"seemsBusy"_s, isAcceptingInSilence(reachability));
         break;
     case NetFailure::None:
     case NetFailure::Refused:

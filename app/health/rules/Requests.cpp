@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/Roles.h"
 #include "health/rules/Rules.h"
 #include "health/tracking/UserTraffic.h"
 
@@ -60,7 +61,7 @@ void reportFailures(const RuleInput &input, const std::vector<TargetId> &countin
                   {u"usualShare"_s, rounded(failing.usual / sum.count, 0.001)},
                   {u"failed"_s, sum.failed},
                   {u"requests"_s, sum.count},
-                  {u"everywhere"_s, nodes.size() > 1 && nodes.size() == input.file->nodes.size()}},
+                  {u"everywhere"_s, nodes.size() > 1 && nodes.size() == servingNodeCount(*input.file)}},
                  input.target(nodes.front()).settings->product);
     if (isRoundOpen)
         findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/WayOfUsers.h"
 
+#include "cluster/Roles.h"
 #include "health/catalogue/Sources.h"
 #include "health/tracking/UserTraffic.h"
 #include "net/Hang.h"
@@ -57,7 +58,7 @@ void excuseUnreachedNodes(const RuleInput &input, const Outcome &throughProxy, F
 void raiseOtherSite(const RuleInput &input, const TargetInput &proxy, Findings &findings)
 {
     const auto isOdd = [](const TargetInput &each) {
-        return each.settings->isNode() && each.isLive() && !isUrlWell(*each.facts);
+        return servesUsers(*each.settings) && each.isLive() && !isUrlWell(*each.facts);
     };
     if ((!proxy.facts->identity && !proxy.facts->health) || std::ranges::any_of(input.targets, isOdd))
         return;

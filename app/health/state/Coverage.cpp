@@ -4,6 +4,7 @@
 
 #include "cluster/ExtraSettings.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/state/Databases.h"
 #include "health/state/Judgement.h"
 #include "health/state/LagUnits.h"
@@ -167,6 +168,8 @@ std::optional<Gap> gapOf(const ClusterState &state, const TargetState &node, con
     if (isKnown(state, node, source))
         return std::nullopt;
     const TargetSettings &settings = node.settings;
+    if (source.aspect == Aspect::Version && !servesUsers(settings))
+        return Gap::NotOffered;
     if (source.needs == Needs::Token && !settings.token)
         return Gap::NoToken;
     if (!settings.login && (source.needs == Needs::Login || (source.needs == Needs::TokenOrLogin && !settings.token)))
@@ -298,6 +301,8 @@ std::vector<Coverage> coverageOf(const ClusterState &state)
             continue;
         }
         for (const Source &source : sourcesOf(target->settings.product)) {
+            if (source.aspect == Aspect::Database && !servesUsers(target->settings))
+                continue;
             of(source.aspect).isOffered = true;
             if (source.aspect == Aspect::Logs)
                 of(source.aspect).add(target->id, logGap(target->facts));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/state/PlannedWork.h"
 
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
 #include "health/tracking/WorkInProgress.h"
@@ -41,7 +42,8 @@ void expect(Finding &finding)
 bool isOfFailedStart(const Finding &finding)
 {
     const Family family = codeFamilies[static_cast<std::size_t>(finding.code)];
-    return finding.severity >= Severity::Warning && (family == Family::Nodes || family == Family::Components);
+    return finding.severity >= Severity::Warning && finding.evidence[u"component"] != "migrations"_L1 &&
+           (family == Family::Nodes || family == Family::Components);
 }
 
 std::vector<TargetId> overdueNodes(std::vector<PlannedWork::Work> works, const ClusterFile &file, const QDateTime &utc)
@@ -100,7 +102,8 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
         }
     }
     const auto hasAllNodes = [&file](const std::vector<TargetId> &ids) {
-        return std::ranges::count_if(ids, [&file](TargetId id) { return file.isNode(id); }) == std::ssize(file.nodes);
+        return std::cmp_equal(std::ranges::count_if(ids, [&file](TargetId id) { return countsForUsers(file, id); }),
+                              servingNodeCount(file));
     };
     const auto isOnProxy = [&](const PlannedWork::Work &work) {
         return utc < work.until && work.node == file.targetName(file.proxyId());
@@ -121,7 +124,9 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
         if (finding.code == Code::DatabaseTwoPrimaries || finding.code == Code::PodFailing ||
             finding.code == Code::RolloutStuck)
             continue;
-        const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch;
+        const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch ||
+                                    finding.evidence.value(u"setting") == "revision"_L1 ||
+                                    finding.evidence.value(u"component") == "migrations"_L1;
         const bool followsSettings = finding.code == Code::ConfigMismatch ||
                                      finding.code == Code::ConfigClientMismatch ||
                                      finding.code == Code::SettingMismatch;

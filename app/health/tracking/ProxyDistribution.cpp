@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/ProxyDistribution.h"
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 
 #include <QHostAddress>
@@ -132,7 +133,7 @@ ProxyDistribution::ProxyDistribution(const std::vector<TargetSettings> &settings
 
 bool ProxyDistribution::isOfProxysProduct(std::size_t target) const
 {
-    return m_settings[target].isNode() && m_settings[target].product == m_product;
+    return servesUsers(m_settings[target]) && m_settings[target].product == m_product;
 }
 
 bool ProxyDistribution::add(const ProxyConnectionFact &fact, const QString &probe, TimePoint at)
@@ -241,7 +242,7 @@ void ProxyDistribution::adopt(const ProxyDistribution &old, std::span<const Targ
         m_refusedUntil[i] = old.m_refusedUntil[origin];
         m_isKnown[i] = old.m_isKnown[origin];
         m_hostnames[i] = old.m_hostnames[origin];
-        if (m_settings[i].isNode())
+        if (servesUsers(m_settings[i]))
             continue;
         m_windows = old.m_windows;
         for (Window &window : m_windows) {

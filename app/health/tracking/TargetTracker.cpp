@@ -309,7 +309,9 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
             // restart could overwrite it.
             const auto giver = facts.identity && facts.identity->isCurrent ? facts.specs.find(facts.identity->probe)
                                                                            : facts.specs.end();
-            if (!observation.spec->isPrimary && giver != facts.specs.end() && giver->second->isPrimary)
+            // A label in the metrics only stands in for the API's word.
+            if (!observation.spec->isPrimary && giver != facts.specs.end() &&
+                (giver->second->isPrimary || (probe == u"metrics" && giver->first != probe)))
                 continue;
             keep(facts.identity, *identity, observation, at, result.isRelevant);
         } else if (const auto *list = std::get_if<MembershipFact>(&fact)) {

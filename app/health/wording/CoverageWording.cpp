@@ -3,6 +3,7 @@
 #include "health/wording/CoverageWording.h"
 
 #include "cluster/ProductProfile.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/state/Coverage.h"
 #include "health/state/SiteShape.h"
 #include "health/wording/Phrases.h"
@@ -188,12 +189,20 @@ QString lineOfGaps(const Wording &wording, const ClusterState &state, const std:
     for (const auto &[why, aspects] : groups)
         clauses.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause} ({words})")},
                                    {{"clause", phrases.list(aspects, aspects.size())}, {"words", why}}));
+    if (const QString blind = blindSpotOf(state, state.file->product, phrases); hasRemedies && !blind.isEmpty())
+        clauses.append(blind);
     if (clauses.isEmpty())
         return {};
     return phrases.say({QT_TRANSLATE_NOOP("Wording", "Not checked: {gaps}.")}, {{"gaps", phrases.joined(clauses)}});
 }
 
 } // namespace
+
+QString blindSpotOf(const ClusterState &state, const QString &product, const Phrases &phrases)
+{
+    const QByteArray &text = profileOf(product).blindSpot;
+    return text.isEmpty() || (state.activities && state.activities->log) ? QString() : phrases.text({text.constData()});
+}
 
 QString coverageLine(const Wording &wording, const ClusterState &state)
 {

@@ -9,11 +9,15 @@
 
 namespace rollcall {
 
+class Phrases;
+
 /// One line that says what was not checked, why, and what would change that. Empty if there is no gap, and until every
 /// target has been asked.
 QString coverageLine(const Wording &wording, const ClusterState &state);
 /// The same for the window, whose Setup page has the remedies. `covered` is coverageOf(state).
 QString gapsLine(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered);
+/// What the product's own checks miss; empty if nothing, or if the access log shows it.
+QString blindSpotOf(const ClusterState &state, const QString &product, const Phrases &phrases);
 /// Only the names of what was not checked, as a list.
 QString uncheckedNames(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered);
 /// Why this was not checked, as a clause.

@@ -4,8 +4,10 @@
 
 #include "base/PlainText.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/catalogue/Entry.h"
 #include "health/wording/CauseWording.h"
+#include "health/wording/CoverageWording.h"
 #include "health/wording/FindingAdvice.h"
 #include "health/wording/Phrases.h"
 
@@ -76,10 +78,15 @@ QString Wording::values(const ClusterFile &file, const DifferentSetting &setting
 }
 
 /// What stays unknown about a node without credentials; null if they are configured or not needed.
-static const char *unknownWithoutCredentials(const TargetSettings &settings)
+static const char *unknownWithoutCredentials(const TargetState &node)
 {
-    const ProductProfile &profile = profileOf(settings.product);
-    return profile.lacksCredential(settings) ? profile.withoutCredential.constData() : nullptr;
+    const ProductProfile &profile = profileOf(node.settings.product);
+    const bool wouldTell = std::ranges::any_of(profile.coverage, [&node](const ProductProfile::AspectProbe &use) {
+        return use.needs != ProductProfile::Needs::Nothing && (use.aspect != u"version" || !node.version);
+    });
+    return wouldTell && servesUsers(node.settings) && profile.lacksCredential(node.settings)
+               ? profile.withoutCredential.constData()
+               : nullptr;
 }
 
 QStringList Wording::unknowns(const ClusterState &state, TargetId target) const
@@ -96,8 +103,10 @@ QStringList Wording::unknowns(const ClusterState &state, TargetId target) const
                               : QT_TRANSLATE_NOOP("Wording", "It has not answered yet: nothing is known of it.")}));
         return result;
     }
-    if (const char *sentence = unknownWithoutCredentials(node.settings))
+    if (const char *sentence = unknownWithoutCredentials(node))
         result.append(phrases.text({sentence}));
+    if (const QString blind = blindSpotOf(state, node.settings.product, phrases); !blind.isEmpty())
+        result.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "Not checked: {gaps}.")}, {{"gaps", blind}}));
     for (const auto &[probe, outcome] : facts.outcomes) {
         const auto spec = facts.specs.find(probe);
         if (spec == facts.specs.end())

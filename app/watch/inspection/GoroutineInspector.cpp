@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/inspection/GoroutineInspector.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "stacks/Places.h"
 
@@ -59,10 +60,10 @@ const TargetState *inspectedNode(const ClusterState &state, const QString &name)
     return found == state.targets.end() ? nullptr : found->get();
 }
 
-QString healthyPeerOf(const ClusterState &state, const QString &product, const QStringList &suspects)
+QString healthyPeerOf(const ClusterState &state, const TargetSettings &like, const QStringList &suspects)
 {
     for (const TargetStatePtr &node : state.targets) {
-        if (node->state == State::Ok && node->settings.product == product && runsGo(*node) &&
+        if (node->state == State::Ok && arePeers(node->settings, like) && runsGo(*node) &&
             current(node->facts.metrics) && !suspects.contains(node->settings.name))
             return node->settings.name;
     }
@@ -122,14 +123,14 @@ void GoroutineInspector::inspect()
     forgetAllBut(suspects);
     const TimePoint now = m_clock.now();
     QStringList asked;
-    QString product;
+    TargetSettings like;
     // Where many nodes are sick at once, the first ones tell why.
     for (const QString &name : suspects.mid(0, 3 * MostNodesAtOnce)) {
         if (now < std::max(m_visits[name].freeAt, m_visits[name].dueAt) || asked.size() == MostNodesAtOnce)
             continue;
         const TargetState *node = inspectedNode(*state, name);
-        if (node && (asked.isEmpty() || node->settings.product == product)) {
-            product = node->settings.product;
+        if (node && (asked.isEmpty() || arePeers(node->settings, like))) {
+            like = node->settings;
             asked.append(name);
         }
     }
@@ -137,7 +138,7 @@ void GoroutineInspector::inspect()
         Q_EMIT looked();
         return;
     }
-    m_peer = healthyPeerOf(*state, product, suspects);
+    m_peer = healthyPeerOf(*state, like, suspects);
     if (!m_peer.isEmpty() && now >= m_visits[m_peer].freeAt)
         asked.append(m_peer);
     for (const QString &name : std::as_const(asked))

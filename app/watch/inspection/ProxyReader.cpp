@@ -5,6 +5,7 @@
 #include "audit/Audit.h"
 #include "audit/AuditInput.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/rules/ValueTable.h"
 #include "health/state/Balancer.h"
 #include "products/ProxyStatistics.h"
@@ -58,7 +59,7 @@ private:
     void addServer(const NginxServer &address, const QString &status)
     {
         const auto node = std::ranges::find_if(m_state.targets, [&](const TargetStatePtr &each) {
-            return each->settings.isNode() &&
+            return servesUsers(each->settings) &&
                    (isServerOf(address, *each) || m_state.file->nodes[each->id.index()].proxyName ==
                                                       QString(address.host + u':' + QString::number(address.port)));
         });
@@ -137,6 +138,8 @@ private:
         QJsonArray unused;
         std::size_t used = 0;
         for (const TargetStatePtr &node : std::span(m_state.targets).first(m_state.file->nodes.size())) {
+            if (!countsForUsers(*m_state.file, node->id))
+                continue;
             const auto own = std::ranges::find(m_servers, node.get(), &Upstream::node);
             if (own == m_servers.end())
                 judgePort(*node);
@@ -146,7 +149,7 @@ private:
                 unused << u"%1 (%2)"_s.arg(node->settings.name, Wording::plain(own->status, 30));
         }
         m_result.insert(u"unused", unused);
-        m_result.insert(u"usesAll", used == m_state.file->nodes.size());
+        m_result.insert(u"usesAll", used == servingNodeCount(*m_state.file));
     }
 
     /// Another port may be meant: if the product has several, or if all nodes have one and it works.

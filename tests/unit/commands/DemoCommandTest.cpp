@@ -41,7 +41,9 @@ TEST(DemoCommand, EveryProductsFileIsAccepted)
         const Result<ClusterFile> file = ClusterFile::parse(cluster.clusterFile(), product);
         ASSERT_TRUE(file.ok()) << file.error().message.toStdString();
         EXPECT_EQ(file.value().nodes.size(), static_cast<std::size_t>(cluster.nodeNames().size()));
-        EXPECT_EQ(file.value().product, DemoCluster::hasMattermost(product) ? u"mattermost"_s : product);
+        EXPECT_EQ(file.value().product, DemoCluster::hasMattermost(product) ? u"mattermost"_s
+                                        : product == u"gitlab-roles"        ? u"gitlab"_s
+                                                                            : product);
         EXPECT_EQ(file.value().environment, ClusterFile::Environment::Test);
     }
 }

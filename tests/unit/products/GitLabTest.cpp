@@ -17,7 +17,9 @@ TEST_F(GitLabTest, ANodeIsAskedTheseQuestions)
         bench.plan(u"gl1"_s),
         (QStringList{u"readiness http://gl1:8080/-/readiness"_s, u"readiness.all http://gl1:8080/-/readiness?all=1"_s,
                      u"health http://gl1:8080/-/health"_s, u"liveness http://gl1:8080/-/liveness"_s,
-                     u"metrics http://gl1:8080/-/metrics"_s, u"version http://gl1:8080/api/v4/metadata"_s}));
+                     u"metrics http://gl1:8080/-/metrics"_s,
+                     u"migrations.control http://gl1:8080/health_check/database_cache.json"_s,
+                     u"migrations http://gl1:8080/health_check.json"_s, u"version http://gl1:8080/api/v4/metadata"_s}));
     const ProbeSpecPtr deep = bench.probe(u"gl1"_s, u"readiness.all"_s);
     EXPECT_EQ(deep->interval, std::chrono::seconds(30));
     EXPECT_EQ(deep->http().timeout, std::chrono::seconds(12)); // its checks have ten seconds of their own

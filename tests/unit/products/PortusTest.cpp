@@ -237,8 +237,8 @@ TEST_F(PortusTest, FailedPartsReachTheReport)
     EXPECT_EQ(reportOf("2.4.3/health-ldap-credentials"),
               QStringList{u"critical component.failed pt1 component=ldap message=Invalid Credentials (code 49)"_s});
     EXPECT_EQ(reportOf("2.3.0/health-internal-error"),
-              QStringList{u"critical node.unhealthy pt1 message=Internal server error: Mysql2::Error: Can't connect "
-                          "to MySQL server on 'db' (115)"_s});
+              QStringList{u"critical component.failed pt1 component=database message=Internal server error: "
+                          "Mysql2::Error: Can't connect to MySQL server on 'db' (115)"_s});
     EXPECT_EQ(reportOf("2.4.3/health"), QStringList{});
 }
 
