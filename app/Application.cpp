@@ -194,7 +194,7 @@ void Application::Private::openDemo(const QString &product, const QString &relea
     demoProduct = product;
     demoRelease = release.isEmpty() ? DemoCluster::releases().first() : release;
     demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = product, .version = demoRelease});
-    // Only these nodes can be upgraded, which is worth rehearsing across a crash of this program.
+    // Only the usual product gets a process of its own, which outlasts a crash of this program.
     if (product == "mattermost"_L1)
         joinRehearsal(release, true);
     else
@@ -222,6 +222,7 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
 {
     RehearsalClient::Options options;
     options.release = release;
+    options.product = u"mattermost"_s;
     rehearsal = std::make_unique<RehearsalClient>(clock, options);
     QObject::connect(rehearsal.get(), &RehearsalClient::opened, &context, [this] {
         constexpr qint64 Largest = qint64{1024} * 1024;

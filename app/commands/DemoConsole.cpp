@@ -171,7 +171,7 @@ QString DemoConsole::nodes() const
     QStringList lines;
     for (const NodeState &node : m_cluster.nodeStates())
         lines.append(described(node));
-    return lines.isEmpty() ? u"no node of this product can be upgraded or reconfigured here"_s : lines.join(u'\n');
+    return lines.join(u'\n');
 }
 
 QString DemoConsole::activeFaults() const

@@ -224,7 +224,10 @@ Result<void> GuideCommand::start()
 
 void GuideCommand::openRehearsal()
 {
-    m_rehearsal = std::make_unique<RehearsalClient>(m_clock, RehearsalClient::Options{.release = m_invocation.release});
+    // A journal goes on with the rehearsal that runs, whatever its product.
+    m_rehearsal = std::make_unique<RehearsalClient>(
+        m_clock, RehearsalClient::Options{.release = m_invocation.release,
+                                          .product = m_wish.resume.isEmpty() ? m_invocation.product : QString()});
     connect(m_rehearsal.get(), &RehearsalClient::failed, this, [this](const Error &error) {
         if (std::exchange(m_isRestarting, false))
             m_rehearsal->open();
@@ -405,11 +408,10 @@ void GuideCommand::finish()
     if (prepared.decision != Plan::Decision::Refuse) {
         if (prepared.steps->ok())
             steps = prepared.steps->value();
-        else if (m_rules->hasSteps(m_wish.procedure) || follows || !prepared.hasUpgradePlan)
+        else if (follows || !prepared.plan.from || !findReason(prepared.plan, PlanReason::Kind::Untried))
             return fail(prepared.steps->error());
         else // the path is known, and the steps are the vendor's
-            complain(m_terminal.errors,
-                     u"there are no steps for upgrading %1; follow the vendor's"_s.arg(prepared.plan.product));
+            complain(m_terminal.errors, prepared.steps->error().message);
     } else if ((m_wish.kind().isFailover() || (m_wish.kind().isRepair() && m_invocation.isJson)) &&
                !prepared.steps->ok()) {
         complain(m_terminal.errors, prepared.steps->error().message);

@@ -330,7 +330,7 @@ void GuidePrinter::showQuestion()
     else if (question)
         prompt = (question->gate.question.isEmpty() ? conditionText(question->gate, Wording().language())
                                                     : question->gate.question.english()) +
-                 (question->gate.kind == GateKind::Proved ? u" [yes, paste]"_s : u" [yes]"_s);
+                 (question->gate.takesOutput() ? u" [yes, paste]"_s : u" [yes]"_s);
     if ((std::exchange(m_prompt, prompt) == prompt && before == m_asked) || !question)
         return;
     if (question->result.isDoubtful)

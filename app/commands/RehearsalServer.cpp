@@ -130,6 +130,7 @@ QJsonObject RehearsalServer::greeting() const
 {
     return {{u"version"_s, ProtocolVersion},
             {u"release"_s, m_release},
+            {u"product"_s, m_cluster.product()},
             {u"clusterFile"_s, m_place.clusterFile()},
             {u"state"_s, m_console.state()}};
 }

@@ -377,6 +377,11 @@ QStringList DemoCluster::activeFaults() const
     return active;
 }
 
+const QString &DemoCluster::product() const
+{
+    return d->productName;
+}
+
 std::vector<DemoCluster::NodeState> DemoCluster::nodeStates() const
 {
     const ManagedNodes *nodes = d->managed();

@@ -95,7 +95,8 @@ public:
     /// `fault:node` for each in force; the proxy's as `fault:proxy`.
     QStringList activeFaults() const;
 
-    /// The nodes that can be upgraded and reconfigured: Mattermost's.
+    const QString &product() const;
+    /// The nodes that can be drained, stopped and started: in a mixed cluster, Mattermost's.
     std::vector<NodeState> nodeStates() const;
     /// Stops the balancer or starts it again, on the same port. `demo.no_proxy`; `demo.port`: another program has it
     /// now.

@@ -113,7 +113,7 @@ DemoProduct genericProduct()
                 // Only nodes of the kind just made come back.
                 return servedScenery(
                     stage,
-                    {.shared = {},
+                    {.shared = {{"install", R"({ "service": "web" })"}},
                      .secrets = {},
                      .probes = [](const ServedNode &node) { return static_cast<const GenericNode &>(node).probes(); }},
                     std::move(made));

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/ServedNode.h"
+#include <QCryptographicHash>
+#include <QMap>
 
 #include <array>
 #include <cmath>
@@ -36,6 +38,11 @@ constexpr std::array Faults{
              QT_TRANSLATE_NOOP("Faults", "The node's own nginx answers 502 to everything.")},
     FaultRow{"version-mismatch", QT_TRANSLATE_NOOP("Faults", "Node runs another version"),
              QT_TRANSLATE_NOOP("Faults", "The node runs 18.2.0-ee, the others 18.1.1-ee.")},
+    FaultRow{"background-migration-failed", QT_TRANSLATE_NOOP("Faults", "A background migration has failed"),
+             QT_TRANSLATE_NOOP("Faults", "Users notice nothing, but the guide refuses to upgrade."), false, true},
+    FaultRow{"new-version-migration-fails",
+             QT_TRANSLATE_NOOP("Faults", "A background migration fails after the upgrade"),
+             QT_TRANSLATE_NOOP("Faults", "The guide stops at the last step of the stage."), false, true},
     fault::ClockSkew,
     fault::Proxy502,
     fault::Slow,
@@ -88,6 +95,7 @@ public:
         : ServedNode(stage, u"gl"_s + QString::number(number + 1), number), m_token(std::move(token))
     {
         addPort(Web, Kind::Http);
+        setRelease(u"18.1.1"_s);
     }
 
     JsonMembers fileEntry() const override
@@ -134,7 +142,7 @@ private:
             return readiness(asksForAll(question));
         if (path == "/-/metrics")
             return rails("200 OK", "text/plain; version=0.0.4", metrics());
-        if (path == "/health_check" || path == "/health_check.json")
+        if (path == "/health_check" || path == "/health_check.json" || path == "/health_check/database_cache.json")
             return legacy(path.endsWith(".json"));
         return std::nullopt;
     }
@@ -209,7 +217,8 @@ private:
                                {"Retry-After", "30"}},
                               "Retry later\n");
         const QByteArray path = question.path();
-        if (question.method != "GET" || (path != "/api/v4/metadata" && path != "/api/v4/version"))
+        const bool isOfMigrations = path == "/api/v4/admin/batched_background_migrations";
+        if (question.method != "GET" || (!isOfMigrations && path != "/api/v4/metadata" && path != "/api/v4/version"))
             return apiAnswer("404 Not Found", R"({"error":"404 Not Found"})");
         const QByteArray bearer = question.header("Authorization");
         const bool isRight = question.header("PRIVATE-TOKEN") == m_token || bearer == "Bearer " + m_token;
@@ -217,14 +226,33 @@ private:
             return apiAnswer("401 Unauthorized", R"({"message":"401 Unauthorized"})");
         if (has("database-down"_L1))
             return apiAnswer("500 Internal Server Error", R"({"message":"500 Internal Server Error"})");
-        const bool isOdd = has("version-mismatch"_L1);
-        const QByteArray number = isOdd ? "18.2.0" : "18.1.1";
-        return apiAnswer("200 OK", "{\"version\":\"" + number + "-ee\",\"revision\":\"" +
-                                       (isOdd ? "1a7ae32bf1c" : "ceb07b24cb0") +
+        if (isOfMigrations)
+            return apiAnswer("200 OK", question.target.endsWith("=ci") ? QByteArray("[]") : backgroundMigrations());
+        const QByteArray number = version();
+        return apiAnswer("200 OK", "{\"version\":\"" + number + "-ee\",\"revision\":\"" + revision() +
                                        "\",\"kas\":{\"enabled\":true,\"externalUrl\":"
                                        "\"grpc://gitlab.example.com:8150\",\"externalK8sProxyUrl\":"
                                        "\"https://gitlab.example.com:8150/k8s-proxy\",\"version\":\"" +
                                        number + "\"},\"enterprise\":true}");
+    }
+
+    QByteArray version() const { return has("version-mismatch"_L1) ? QByteArray("18.2.0") : release().toLatin1(); }
+
+    QByteArray revision() const
+    {
+        static const QMap<QByteArray, QByteArray> known{{"18.1.1", "ceb07b24cb0"}, {"18.2.0", "1a7ae32bf1c"}};
+        return known.value(version(), QCryptographicHash::hash(version(), QCryptographicHash::Sha1).toHex().left(11));
+    }
+
+    /// Each upgrade queues one.
+    QByteArray backgroundMigrations() const
+    {
+        const std::optional<Milliseconds> age = sinceUpgrade();
+        const bool hasFailed =
+            anyHas("background-migration-failed"_L1) || (age && anyHas("new-version-migration-fails"_L1));
+        const QByteArray status = hasFailed ? "failed" : age && *age < std::chrono::seconds(40) ? "active" : "finished";
+        return R"([{"id":85,"job_class_name":"BackfillEventsShardingKey","table_name":"events","status":")" + status +
+               "\"}]";
     }
 
     /// Grape, not the controller: without its header, and without a character set.
@@ -289,6 +317,8 @@ private:
             sample("gitlab_ruby_threads_running_threads", "uses_db_connection=\"no\"" + pid + "\"unrecognized\"",
                    std::round(18 * breath(73)));
         }
+        family("deployments", "gauge");
+        sample("deployments", "revision=\"" + revision() + "\",version=\"" + version() + "-ee\"", startedAt());
         family("gitlab_maintenance_mode", "gauge");
         sample("gitlab_maintenance_mode", "pid=\"puma_0\"", 0);
         return text;

@@ -28,7 +28,7 @@ int usualNodes()
 }
 
 /// One cluster of several products: each plays its part as on its own, and the first one's proxy is the cluster's.
-class MixedScenery final : public ProductCluster
+class MixedScenery final : public ProductCluster, public ManagedNodes
 {
 public:
     MixedScenery(Stage &stage, const std::vector<std::pair<DemoProduct, int>> &shares)
@@ -94,7 +94,28 @@ public:
     }
 
     DemoProxy *proxy() override { return m_parts.front().scenery->proxy(); }
-    ManagedNodes *managed() override { return m_parts.front().scenery->managed(); }
+    ManagedNodes *managed() override { return this; }
+
+    /// Only those of the cluster's own product.
+    std::vector<NodeState> states() const override
+    {
+        std::vector<NodeState> all;
+        for (const Part &part : m_parts) {
+            if (qstrcmp(part.product.name, m_parts.front().product.name) == 0)
+                std::ranges::move(part.scenery->managed()->states(), std::back_inserter(all));
+        }
+        return all;
+    }
+
+    Result<void> perform(NodeTask task, const QString &node) override { return managerOf(node).perform(task, node); }
+    Result<void> upgrade(const QString &node, const QString &version) override
+    {
+        return managerOf(node).upgrade(node, version);
+    }
+    Result<void> changeSetting(const QStringList &nodes, const QString &key, const QString &value) override
+    {
+        return managerOf(nodes.value(0)).changeSetting(nodes, key, value);
+    }
 
 private:
     struct Part
@@ -111,6 +132,12 @@ private:
                 return &part;
         }
         return nullptr;
+    }
+
+    ManagedNodes &managerOf(const QString &node) const
+    {
+        const Part *part = partOf(node);
+        return *(part ? *part : m_parts.front()).scenery->managed();
     }
 
     std::vector<Part> m_parts;

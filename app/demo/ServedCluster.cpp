@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-class ServedCluster final : public ProductCluster
+class ServedCluster final : public ProductCluster, public ManagedNodes
 {
 public:
     ServedCluster(Stage &stage, ProductLayout plan, std::vector<std::unique_ptr<ServedNode>> nodes)
@@ -86,6 +86,36 @@ public:
     }
 
     DemoProxy *proxy() override { return m_proxy.get(); }
+    ManagedNodes *managed() override { return this; }
+
+    std::vector<NodeState> states() const override
+    {
+        std::vector<NodeState> all;
+        all.reserve(m_nodes.size());
+        for (const auto &node : m_nodes)
+            all.push_back(node->state());
+        return all;
+    }
+
+    Result<void> perform(NodeTask task, const QString &name) override
+    {
+        if (ServedNode *node = find(name))
+            node->perform(task);
+        if (m_proxy && task == NodeTask::Undrain)
+            m_proxy->forget();
+        return {};
+    }
+
+    Result<void> upgrade(const QString &name, const QString &version) override
+    {
+        ServedNode *node = find(name);
+        return node ? node->install(version) : Error{u"demo.unknown_node"_s, u"no node of this name"_s};
+    }
+
+    Result<void> changeSetting(const QStringList &, const QString &, const QString &) override
+    {
+        return Error{u"demo.unfit_node"_s, u"only nodes of Mattermost can be reconfigured here"_s};
+    }
 
 private:
     ServedNode *find(const QString &name) const

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/ServedNode.h"
+#include <QRegularExpression>
 
 #include <cmath>
 #include <numbers>
@@ -200,13 +201,56 @@ void ServedNode::restart()
     m_later.after(StartTime, [this] { startUp(); });
 }
 
+NodeState ServedNode::state() const
+{
+    using enum NodeState::Process;
+    const NodeState::Process whileDown = m_isStopped ? Stopped : has("node-crash"_L1) ? Failing : Starting;
+    return {m_name, m_isDown ? whileDown : Running, m_isDrained, m_release, m_isDown ? QString() : m_release};
+}
+
+void ServedNode::perform(NodeTask task)
+{
+    if (task == NodeTask::Drain || task == NodeTask::Undrain) {
+        m_isDrained = task == NodeTask::Drain;
+    } else if (task == NodeTask::Stop) {
+        m_later.clear();
+        m_isStopped = m_isDown = true;
+        follow();
+    } else if (task == NodeTask::Start && std::exchange(m_isStopped, false)) {
+        m_later.after(StartTime, [this] { startUp(); });
+    }
+}
+
+Result<void> ServedNode::install(const QString &version)
+{
+    static const QRegularExpression Form(uR"(\A\d{1,6}\.\d{1,6}\.\d{1,6}\z)"_s);
+    if (m_release.isEmpty())
+        return {};
+    if (!Form.match(version).hasMatch())
+        return Error{u"demo.unknown_release"_s, u"expected a version such as "_s + m_release};
+    if (!m_isStopped)
+        return Error{u"demo.node_running"_s, u"stop %1 first"_s.arg(m_name)};
+    m_release = version;
+    m_upgradedAt = m_stage.clock.now();
+    return {};
+}
+
+std::optional<Milliseconds> ServedNode::sinceUpgrade() const
+{
+    std::optional<TimePoint> last;
+    for (const auto &node : *m_peers)
+        last = std::max(last, node->m_upgradedAt);
+    return last ? std::optional(std::chrono::duration_cast<Milliseconds>(m_stage.clock.now() - *last)) : std::nullopt;
+}
+
 void ServedNode::startUp()
 {
-    if (has("node-crash"_L1))
+    if (has("node-crash"_L1) || m_isStopped)
         return;
     m_isDown = false;
     m_startedAt = m_stage.clock.now();
     follow();
+    m_stage.nodeChanged();
 }
 
 void ServedNode::showIdentity(const Identity &identity)

@@ -69,6 +69,12 @@ public:
     void set(const QString &fault, bool isOn);
     virtual bool canHave(const QString &fault) const;
 
+    NodeState state() const;
+    void perform(NodeTask task);
+    /// Changes nothing that can be seen on a node without a release.
+    Result<void> install(const QString &version);
+
+    bool isInRotation() const override { return !m_isDrained; }
     bool isUp() const override;
     void ask(const HttpQuestion &question, const Done &done) override;
     /// Its entry in the cluster file, without product and credentials.
@@ -86,6 +92,11 @@ protected:
     virtual void changed(const QString &fault, bool isOn);
     /// In the constructor; the first is the one that a proxy asks.
     void addPort(int base, Kind kind);
+    /// In the constructor, if it can be upgraded.
+    void setRelease(const QString &version) { m_release = version; }
+    const QString &release() const { return m_release; }
+    /// Since any node of its product was upgraded; absent: none was.
+    std::optional<Milliseconds> sinceUpgrade() const;
     /// Its process ends and another one starts.
     void restart();
     /// HTTPS shows this from now on; what is connected is cut.
@@ -133,6 +144,10 @@ private:
     const std::vector<std::unique_ptr<ServedNode>> *m_peers = nullptr;
     Identity m_identity;
     TimePoint m_startedAt;
+    QString m_release;
+    std::optional<TimePoint> m_upgradedAt;
+    bool m_isStopped = false;
+    bool m_isDrained = false;
     bool m_hasListened = false;
     bool m_isDown = false; ///< crashed, or not started again yet
     DelayedCalls m_later;  ///< of the process: a crash clears it

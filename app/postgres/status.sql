@@ -21,7 +21,7 @@ SELECT json_build_object(
     'autovacuum_max_workers', 'autovacuum_vacuum_cost_limit', 'max_worker_processes', 'max_parallel_workers',
     'hot_standby_feedback', 'synchronous_standby_names', 'rds.rds_superuser_reserved_connections']) name),
   'walLimit', pg_size_bytes(current_setting('max_wal_size')),
-  'readable', (SELECT json_agg(name) FROM unnest(ARRAY['db_lock', 'db_migrations', 'clusterdiscovery']) name
+  'readable', (SELECT json_agg(name) FROM unnest(ARRAY['db_lock', 'db_migrations', 'clusterdiscovery', 'batched_background_migrations']) name
                WHERE NOT pg_is_in_recovery() AND has_table_privilege(to_regclass(name), 'select'))
 )
 
@@ -173,3 +173,10 @@ SELECT json_build_object('migration', (
 SELECT json_build_object('discovery', coalesce(json_agg(d), '[]')) FROM (
   SELECT hostname, round(extract(epoch FROM now()) - lastpingat / 1000) AS seconds
   FROM clusterdiscovery ORDER BY 2 LIMIT 200) d
+
+-- table: batched_background_migrations
+-- GitLab's: 0 paused, 1 active, 3 finished, 4 failed, 5 finalizing, 6 finalized. A database for CI has its own.
+SELECT json_build_object('background', coalesce(json_agg(m), '[]'),
+                         'split', EXISTS (SELECT FROM pg_database WHERE datname = current_database() || '_ci')) FROM (
+  SELECT job_class_name, table_name, CASE status WHEN 0 THEN 'paused' WHEN 4 THEN 'failed' ELSE 'active' END AS status
+  FROM batched_background_migrations b WHERE status NOT IN (3, 6) ORDER BY b.status NOT IN (0, 4), id LIMIT 200) m

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
 #include "cluster/Roles.h"
-#include "products/CollectBuilder.h"
 #include "products/Common.h"
+#include "products/GitLabBundle.h"
+#include "products/GitLabMigrations.h"
 #include "products/GitLabRequests.h"
 #include "products/GitLabServices.h"
 #include "products/MetricFamilies.h"
@@ -399,6 +400,11 @@ public:
                json.contains(u"db_check") || json == QJsonObject{{u"error"_s, u"404 Not Found"_s}};
     }
 
+    bool wanted(const ProbeSpec &probe, const ClusterFile &, const std::vector<const TargetFacts *> &all) const override
+    {
+        return gitlab::listsMigrations(probe) && gitlab::areMigrationsDue(probe.id, *all[probe.target.index()]);
+    }
+
     QStringList remarks(const TargetSettings &settings) const override
     {
         if (!settings.healthToken)
@@ -457,6 +463,10 @@ private:
             authorize(*version.http, target.settings, *credentials.token);
             version.addFallback(probes::below(target.settings.url, u"/api/v4/version"_s, {}).path());
             specs.push_back(version.spec);
+            for (const probes::Question &list : gitlab::migrationProbes(file, target)) {
+                authorize(*list.http, target.settings, *credentials.token);
+                specs.push_back(list.spec);
+            }
         }
         return specs;
     }
@@ -471,19 +481,7 @@ private:
         std::vector<CollectRequest> requests;
         if (!credentials.token || !servesUsers(target.settings))
             return requests;
-        const collection::Row rows[] = {
-            {.name = "statistics", .file = "statistics.json", .path = "/api/v4/application/statistics"},
-            {.name = "jobs", .file = "sidekiq.json", .path = "/api/v4/sidekiq/compound_metrics"},
-            {.name = "background migrations",
-             .file = "background-migrations.json",
-             .path = "/api/v4/admin/batched_background_migrations",
-             .query = "database=main"},
-            {.name = "background migrations of CI",
-             .file = "background-migrations-ci.json",
-             .path = "/api/v4/admin/batched_background_migrations",
-             .query = "database=ci"},
-        };
-        for (collection::Row row : rows) {
+        for (collection::Row row : gitlab::BundleRows) {
             row.isExtra = true;
             const collection::Question question = ask(row, target);
             authorize(*question.question.http, target.settings, *credentials.token);
@@ -517,6 +515,10 @@ private:
         Observation observation = common::begin(answer);
         Outcome &outcome = observation.outcome;
         const HttpResult *http = answer.http();
+        if (http && outcome.answered() && gitlab::listsMigrations(*answer.spec)) {
+            gitlab::readMigrationList(*http, observation);
+            return observation;
+        }
         if (http == nullptr || !outcome.answered())
             return observation;
         const bool isOptional = answer.spec->topic == Migrations || answer.spec->topic == MigrationsControl;

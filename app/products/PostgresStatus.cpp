@@ -6,6 +6,7 @@
 #include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 #include "health/state/Replication.h"
+#include "products/GitLabMigrations.h"
 #include <QRegularExpression>
 
 namespace rollcall {
@@ -64,7 +65,7 @@ double secondsIn(const QJsonValue &value)
 
 void readServer(const QJsonObject &status, DatabaseFact &fact)
 {
-    static const QRegularExpression Unread(uR"(\Aunread\.([a-z_]{1,20})\z)"_s);
+    static const QRegularExpression Unread(uR"(\Aunread\.([a-z_]{1,40})\z)"_s);
     for (const QString &key : status.keys()) {
         if (const QRegularExpressionMatch match = Unread.match(key); match.hasMatch() && fact.unread.size() < 20)
             fact.unread.append(match.captured(1));
@@ -214,6 +215,8 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
         furthest = std::max(furthest, fact.position - sender.position);
     }
     std::vector<Fact> facts{fact, health, identity, metrics};
+    if (const QJsonValue rows = status["background"_L1]; rows.isArray())
+        facts.emplace_back(gitlab::migrationsIn(rows.toArray(), !status["split"_L1].toBool()));
     if (const QJsonArray statements = longStatementsIn(status); !statements.isEmpty())
         facts.emplace_back(InspectionFact{u"database"_s, {{u"at"_s, fact.now}, {u"statements"_s, statements}}});
     return facts;

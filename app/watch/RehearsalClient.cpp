@@ -113,6 +113,8 @@ void RehearsalClient::startProgram()
     QStringList arguments{u"demo"_s, u"--quiet"_s, u"--linger"_s, formatDuration(Linger)};
     if (!m_options.release.isEmpty())
         arguments += {u"--release"_s, m_options.release};
+    if (!m_options.product.isEmpty())
+        arguments += {u"--product"_s, m_options.product};
     process.setArguments(arguments + m_options.arguments);
     process.setProcessEnvironment(userEnvironment());
     process.setStandardInputFile(QProcess::nullDevice());
@@ -165,11 +167,11 @@ void RehearsalClient::read()
 }
 
 /// Leaving ends a rehearsal that nobody else uses, and the next attempt then starts a new one.
-void RehearsalClient::replaceOtherRelease()
+void RehearsalClient::replaceOther(const QString &what)
 {
     if (m_absence != Absence::IsStarted || m_attemptsLeft <= 0) {
         fail({u"rehearsal.other_release"_s,
-              u"another window or command is using the built-in cluster with version %1"_s.arg(m_release)});
+              u"another window or command is using the built-in cluster with %1"_s.arg(what)});
         return;
     }
     m_socket.write("leave\n");
@@ -192,10 +194,18 @@ bool RehearsalClient::take(const QJsonObject &object)
     const QJsonArray nodes = object["state"_L1]["nodes"_L1].toArray();
     if (object["version"_L1].toInt() != ProtocolVersion || nodes.size() > MostNodes)
         return false;
+    const QString product = object["product"_L1].toString(u"mattermost"_s).left(LongestText);
+    if (m_isSought && !m_options.product.isEmpty() && product != m_options.product) {
+        if (m_absence == Absence::IsAnError)
+            meetAbsence();
+        else
+            replaceOther(product);
+        return true;
+    }
     m_release = textOf(object, "release"_L1);
     if (m_isSought && m_absence != Absence::IsAnError && !m_options.release.isEmpty() &&
         m_release != m_options.release) {
-        replaceOtherRelease();
+        replaceOther(u"version "_s + m_release);
         return true;
     }
     m_clusterFile = object["clusterFile"_L1].toString();

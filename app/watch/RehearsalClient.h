@@ -49,6 +49,7 @@ public:
         /// The version of Mattermost that open() asks for; empty: any. A rehearsal that began with another one is
         /// replaced, unless somebody else takes part in it (`rehearsal.other_release`).
         QString release = {};
+        QString product = {}; ///< likewise; join() finds none if it is of another product
     };
     /// The answer to one line; the error is what the demonstration refused (`rehearsal.refused`), or that it is gone.
     using Done = std::function<void(const Result<QString> &)>;
@@ -92,7 +93,7 @@ private:
     void meetAbsence();
     void startProgram();
     void read();
-    void replaceOtherRelease();
+    void replaceOther(const QString &what);
     /// False: nothing that a rehearsal says.
     bool take(const QJsonObject &object);
     void fail(const Error &error);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/TailFacts.h"
 
+#include "base/Edition.h"
 #include "cluster/RuleSettings.h"
 #include "diagnosis/Causes.h"
 #include "health/activities/Activity.h"
@@ -28,8 +29,8 @@ void addNewPatterns(const LogIndex &index, const LogJudgement &judgement, const 
     for (const TargetStatePtr &target : state.targets) {
         const qsizetype node = index.nodes.indexOf(target->settings.name);
         const std::vector<Restart> &restarts = target->facts.restarts;
-        const bool isChanged =
-            upgrade ? target->version == upgrade->to : !restarts.empty() && restarts.back().utc >= since;
+        const bool isChanged = upgrade ? withoutEdition(target->version) == upgrade->to
+                                       : !restarts.empty() && restarts.back().utc >= since;
         // A node that is down still has the version that last answered.
         if (node < 0 || !isChanged || !target->facts.reachability.isLive())
             continue;

@@ -110,6 +110,8 @@ private:
     void addCircumstances()
     {
         GuideSection section{.id = u"circumstances"_s, .rows = outlineRows(m_outline.circumstances)};
+        if (!m_outline.caveat.isEmpty())
+            section.rows.insert(section.rows.begin(), {.mark = GuideMark::Warning, .text = m_outline.caveat});
         for (GuideRow &row : section.rows) {
             if (row.id == "plan.not_now"_L1) {
                 section.heading = m_outline.verdict;

@@ -151,7 +151,7 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
             next.push_back(
                 {u"confirm"_s, gate,
                  isHeld ? GuideRuns::tr("The cause is fixed") : confirmationOf(question->gate, *state.current())});
-        if (question->gate.kind == GateKind::Proved)
+        if (question->gate.takesOutput())
             next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
     }
     for (const GateStatus &each : rollout.gates()) {

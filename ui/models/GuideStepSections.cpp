@@ -189,7 +189,7 @@ private:
             row.mark = GuideMark::Warning;
             row.details << guide_words::text(asked->result.evidence);
         }
-        if (gate.kind == GateKind::Proved)
+        if (gate.takesOutput())
             row.field = GuideSections::tr("Paste the output here");
         if (m_rollout.isRejected(gate.id)) {
             row.mark = GuideMark::Bad;

@@ -22,7 +22,7 @@ struct Row
     GateKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 28> rows{{
+constexpr std::array<Row, 29> rows{{
     {GateKind::Stopped, "stopped"_L1},
     {GateKind::Restarted, "restarted"_L1},
     {GateKind::Healthy, "healthy"_L1},
@@ -30,6 +30,7 @@ constexpr std::array<Row, 28> rows{{
     {GateKind::SameConfiguration, "same-configuration"_L1},
     {GateKind::ConfigurationChanged, "configuration-changed"_L1},
     {GateKind::Migrations, "migrations"_L1},
+    {GateKind::BackgroundMigrations, "background-migrations"_L1},
     {GateKind::InCluster, "in-cluster"_L1},
     {GateKind::LeftCluster, "left-cluster"_L1},
     {GateKind::Goroutines, "goroutines"_L1},
@@ -81,6 +82,8 @@ GateResult judged(const gates::Judging &judging)
         return judging.eachNode(gates::configurationChanged);
     case GateKind::Migrations:
         return gates::migrations(judging);
+    case GateKind::BackgroundMigrations:
+        return gates::backgroundMigrations(judging);
     case GateKind::InCluster:
         return judging.eachNode(gates::inCluster);
     case GateKind::LeftCluster:
@@ -186,8 +189,11 @@ GateResult evaluateGate(const Gate &gate, const ClusterState &state, const GateC
         const bool isOwnProof = context.statement->proof && gate.kind != GateKind::UsersServed;
         if (result.isDoubtful && !context.statement->isDespiteDoubt && !isOwnProof)
             return result;
-        if (isOwnProof)
-            return gates::stated(judging);
+        if (isOwnProof) {
+            result = gates::stated(judging);
+            result.isForPerson = gate.takesOutput() && !result.holds();
+            return result;
+        }
         result = gates::result(Verdict::Holds,
                                QT_TRANSLATE_NOOP("Wording", "{person} confirmed it; it cannot be seen from outside."),
                                {{u"person"_s, context.statement->by}});
@@ -244,6 +250,12 @@ std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state,
         break;
     case GateKind::Migrations:
         ofNodes(Kind::Schema);
+        break;
+    case GateKind::BackgroundMigrations:
+        for (const TargetStatePtr &target : state.targets) {
+            if (gates::awaitsBackgroundMigrations(judging, *target))
+                wanted.push_back({Kind::Schema, target->id});
+        }
         break;
     case GateKind::Goroutines:
     case GateKind::Drained:

@@ -42,6 +42,7 @@ enum class GateKind {
     PrimaryStopped,       ///< it refuses connections, or is read-only by now
     NoOtherPrimary,       ///< no sign of one besides it; cannot be overridden
     Promoted,             ///< it is out of recovery; as `synchronous: NAME`, it has synchronous replicas too
+    BackgroundMigrations, ///< all are finished; where that cannot be seen, as Proved
     /// Only ready pods are left: of the version `expected`, or made `after TIME`, or `stable` for the operator. Or just
     /// `image TAG` is set.
     RolledOut,
@@ -69,6 +70,7 @@ struct Gate
     QString sinceStep = {};     ///< what was seen before this step began does not count; empty: anything recent does
     bool isProvenByRun = false; ///< where a person would be asked, the success of all the step's commands is enough
 
+    bool takesOutput() const { return kind == GateKind::Proved || kind == GateKind::BackgroundMigrations; }
     /// The database server that it is about.
     QString server() const
     {

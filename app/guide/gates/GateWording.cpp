@@ -27,6 +27,8 @@ const char *conditionName(const Gate &gate)
         return QT_TRANSLATE_NOOP("Wording", "New configuration in use");
     case GateKind::Migrations:
         return QT_TRANSLATE_NOOP("Wording", "Database migrated");
+    case GateKind::BackgroundMigrations:
+        return QT_TRANSLATE_NOOP("Wording", "Background migrations finished");
     case GateKind::InCluster:
         return QT_TRANSLATE_NOOP("Wording", "In the cluster");
     case GateKind::LeftCluster:

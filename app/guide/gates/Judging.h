@@ -70,6 +70,9 @@ NodeResult leftCluster(const Judging &judging, const TargetState &node);
 GateResult sameConfiguration(const Judging &judging);
 GateResult migrations(const Judging &judging);
 GateResult safeToStart(const Judging &judging);
+GateResult backgroundMigrations(const Judging &judging);
+/// Whether the target's list of them is still to come.
+bool awaitsBackgroundMigrations(const Judging &judging, const TargetState &target);
 GateResult outOfProxy(const Judging &judging);
 GateResult inProxy(const Judging &judging);
 GateResult proxyDown(const Judging &judging);

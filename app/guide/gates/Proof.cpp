@@ -27,13 +27,14 @@ struct Row
     ProofKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 6> rows{{
+constexpr std::array<Row, 7> rows{{
     {ProofKind::DatabaseBackup, "database-backup"_L1},
     {ProofKind::MysqlBackup, "mysql-backup"_L1},
     {ProofKind::Checksum, "checksum"_L1},
     {ProofKind::InstalledVersion, "installed-version"_L1},
     {ProofKind::ProxyConfig, "proxy-config"_L1},
     {ProofKind::Checkpoint, "checkpoint"_L1},
+    {ProofKind::Output, "output"_L1},
 }};
 
 ProofResult bad(const char *text, QJsonObject values = {})
@@ -167,6 +168,27 @@ ProofResult judgeProxyConfig(const QStringList &lines)
                                                   "went."));
 }
 
+/// Never looks inside a line, because a paste may include the command, which has the same words.
+ProofResult judgeOutput(QStringList lines, const QString &expected)
+{
+    for (QString &line : lines)
+        line = line.simplified();
+    QStringList found;
+    for (const QString &rule : expected.split(u'\n')) {
+        if (rule.startsWith(u'!')) {
+            const auto fault = std::ranges::find_if(
+                lines, [start = rule.mid(1)](const QString &line) { return line.startsWith(start); });
+            if (fault != lines.end())
+                return bad(QT_TRANSLATE_NOOP("Wording", "The output says: {line}"), {{u"line"_s, *fault}});
+        } else if (!lines.contains(rule)) {
+            return bad(QT_TRANSLATE_NOOP("Wording", "The output lacks this line: {line}"), {{u"line"_s, rule}});
+        } else {
+            found << rule;
+        }
+    }
+    return good(QT_TRANSLATE_NOOP("Wording", "The output says: {line}"), {{u"line"_s, found.join(u' ')}});
+}
+
 ProofResult judgeCheckpoint(const QStringList &lines)
 {
     QMap<QString, QString> values;
@@ -224,6 +246,8 @@ ProofResult judgeProof(ProofKind kind, const QString &pasted, const QString &exp
         return judgeProxyConfig(lines);
     case ProofKind::Checkpoint:
         return judgeCheckpoint(lines);
+    case ProofKind::Output:
+        return judgeOutput(lines, expected);
     }
     return {};
 }

@@ -56,6 +56,10 @@ public:
 
     Answer duration(std::optional<int> minutes) const
     {
+        if (findReason(m_plan, Kind::Untried))
+            return unknown(
+                say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")),
+                {say(QT_TRANSLATE_NOOP("Wording", "Background migrations can go on for days, while users work."))});
         if (!minutes)
             return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")));
         const bool isStaged = m_plan.path.size() > 1;
@@ -95,6 +99,8 @@ public:
         if (!m_steps->kind().isUpgrade())
             return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Can be undone"))};
+        if (findReason(m_plan, Kind::Untried))
+            return wayBackByRestore();
         QStringList lasting;
         for (const PlanNote &row : allNotes(m_plan)) {
             if (row.note.isIrreversible && row.part != PlanNote::Part::NotConcerned)
@@ -115,7 +121,10 @@ private:
     {
         return {{text, details, Tone::Unknown}, say(QT_TRANSLATE_NOOP("Wording", "Not known"))};
     }
-    bool canEstimate() const { return m_steps && (m_trial || !isBeyondData(m_plan)); }
+    bool canEstimate() const
+    {
+        return m_steps && !findReason(m_plan, Kind::Untried) && (m_trial || !isBeyondData(m_plan));
+    }
 
     int minutesOf(qint64 steps, Milliseconds soaks = {}) const
     {
@@ -189,6 +198,18 @@ private:
             return unknown(m_words.reason(*risk));
         return {{say(QT_TRANSLATE_NOOP("Wording", "No step cuts users off.")), {}, Tone::Good},
                 say(QT_TRANSLATE_NOOP("Wording", "No downtime"))};
+    }
+
+    Answer wayBackByRestore() const
+    {
+        const auto step =
+            std::ranges::find_if(m_steps->steps, [](const ProcedureStep &each) { return !each.back.lost.isEmpty(); });
+        return {{m_phrases.say({QT_TRANSLATE_NOOP("Wording", "From step {number} on, the only way back is to restore "
+                                                             "the backup, which loses all changes since.")},
+                               {{"number", QString::number(step - m_steps->steps.begin() + 1)}}),
+                 {},
+                 Tone::Warning},
+                say(QT_TRANSLATE_NOOP("Wording", "Undoing needs the backup"))};
     }
 
     Answer wayBackOfUpgrade(const QStringList &lasting) const

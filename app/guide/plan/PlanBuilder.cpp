@@ -3,6 +3,7 @@
 #include "guide/plan/PlanBuilder.h"
 
 #include "guide/plan/UpgradeRules.h"
+#include <QVersionNumber>
 
 #include <algorithm>
 
@@ -163,13 +164,15 @@ void PlanBuilder::judgeTarget()
         add(Kind::MajorUnknown, m_input.allowsUnknownMajor ? Weight::Warning : Weight::Refusal,
             {{u"major"_s, QString::number(to.major)}});
     if (!m_data.stops.empty()) {
-        add(Kind::BackgroundMigrations, Weight::Remark);
+        const Version patch = m_data.newestPatch(to).value_or(to);
         const bool isBeyond = newest < to && !newest.isSameRelease(to);
         const bool isNone = std::any_of(m_data.lastMinors.begin(), m_data.lastMinors.end(), [&to](const Version &last) {
             return last.major == to.major && last.minor < to.minor;
         });
-        if (isBeyond || isNone)
+        if (isBeyond || isNone || patch < to)
             add(Kind::ReleaseUnknown, Weight::Warning, values);
+        else if (to < patch)
+            add(Kind::NewerPatch, Weight::Remark, {{u"latest"_s, patch.toString()}, {u"release"_s, to.release()}});
         return;
     }
     for (const Version &from : m_running) {
@@ -304,17 +307,21 @@ void PlanBuilder::judgeMinimums(const Version &from, const Version &to)
         const bool isOtherDatabase = it.key() == "PostgreSQL"_L1 && driver == "mysql"_L1;
         const int seen = m_input.facts.value(it.key()).toInt();
         const int least = it->version.section(u'.', 0, 0).toInt();
-        if (seen > 0 && seen < least)
-            add(Kind::MinimumUnmet, Weight::Refusal,
-                {{u"release"_s, to.release()},
-                 {u"software"_s, it.key()},
-                 {u"version"_s, it->version},
-                 {u"seen"_s, QString::number(seen)}},
-                it->source);
-        else if (seen < least + (it->version.contains(u'.') ? 1 : 0) && had.value(it.key()) != it->version &&
-                 !isOtherDatabase)
-            add(Kind::Minimum, Weight::Warning,
-                {{u"release"_s, to.release()}, {u"software"_s, it.key()}, {u"version"_s, it->version}}, it->source);
+        QMap<QString, QString> values{
+            {u"release"_s, to.release()}, {u"software"_s, it.key()}, {u"version"_s, it->version}};
+        // GitLab's package may bundle an older minor version than its documents ask for.
+        if (!m_data.stops.empty() && it->version.contains(u'.'))
+            values.insert(u"major"_s, QString::number(least));
+        const QVersionNumber exact =
+            QVersionNumber::fromString(m_input.facts.value(it.key() + u".version"_s, QString::number(seen)));
+        const bool isMet = exact >= QVersionNumber::fromString(it->version) ||
+                           (values.contains(u"major"_s) && m_input.facts.value(u"database"_s) == u"local");
+        if (seen > 0 && seen < least) {
+            values.insert(u"seen"_s, QString::number(seen));
+            add(Kind::MinimumUnmet, Weight::Refusal, values, it->source);
+        } else if (!isMet && had.value(it.key()) != it->version && !isOtherDatabase) {
+            add(Kind::Minimum, Weight::Warning, values, it->source);
+        }
     }
 }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanInput.h"
 
+#include "base/Edition.h"
+#include "cluster/Roles.h"
 #include "health/state/Databases.h"
 
 #include <QVersionNumber>
@@ -25,6 +27,9 @@ std::optional<QString> factNamed(const QString &name, const ClusterFacts &facts)
     const auto found = facts.find(name);
     if (found != facts.end())
         return *found;
+
+    if (name.startsWith("key."_L1) && facts.contains(u"keys"_s))
+        return u"unset"_s;
     // Who lists its plugins lists all that are installed.
     if (name.startsWith(PluginPrefix) && facts.contains(u"plugins"_s))
         return u"off"_s;
@@ -74,6 +79,18 @@ void learnPlugins(ClusterFacts &facts, const PluginsFact &plugins)
         else if (state.isEmpty())
             state = u"off"_s;
     }
+}
+
+/// Returns whether the node's settings file was read and understood in full.
+bool learnKeys(ClusterFacts &facts, const TargetFacts &node)
+{
+    const QJsonObject file = node.inspected[u"settings"].toObject();
+    const QStringList keys = file[u"values"].toObject().keys() + file[u"unknown"].toVariant().toStringList();
+    for (const QString &key : keys) {
+        for (const int depth : {0, 1})
+            facts.insert(u"key."_s + key.section(u'.', 0, depth), u"set"_s);
+    }
+    return file.contains(u"values") && file[u"lines"].toArray().isEmpty();
 }
 
 ClusterFacts factsOf(const TargetFacts &node)
@@ -145,11 +162,7 @@ Relevance relevanceOf(const Condition &condition, const ClusterFacts &facts)
 
 std::optional<Version> releaseIn(const QString &text)
 {
-    for (const QLatin1StringView edition : {"-ee"_L1, "-ce"_L1}) {
-        if (text.endsWith(edition))
-            return Version::parse(QStringView(text).chopped(edition.size()));
-    }
-    return Version::parse(text);
+    return Version::parse(withoutEdition(text));
 }
 
 PlanInput fromCluster(const ClusterState &state)
@@ -159,8 +172,15 @@ PlanInput fromCluster(const ClusterState &state)
     input.product = state.file->product;
     input.today = state.utc.date();
     std::vector<ClusterFacts> known;
+    QStringList hosts;
+    bool areKeysListed = true;
     for (const TargetStatePtr &target : state.targets) {
-        if (!target->settings.isNode() || target->settings.product != input.product)
+        if (!target->settings.isNode() || target->settings.product != input.product ||
+            nodeRole(target->settings).isWatchedOnly)
+            continue;
+        hosts << target->settings.url.host();
+        areKeysListed = learnKeys(input.facts, target->facts) && areKeysListed;
+        if (!nodeRole(target->settings).healthPath.isEmpty()) // a service of its own, which rarely names the release
             continue;
         PlanInput::Node node{target->settings.name, {}};
         if (target->facts.reachability.isLive()) {
@@ -177,11 +197,16 @@ PlanInput fromCluster(const ClusterState &state)
         if (name.contains(u'.'))
             input.changedSettings.append(name);
     }
-    input.facts.insert(u"nodes"_s, input.nodes.size() > 1 ? u"several"_s : u"one"_s);
+    if (areKeysListed)
+        input.facts.insert(u"keys"_s, u"listed"_s);
+    input.facts.insert(u"nodes"_s, hosts.size() > 1 ? u"several"_s : u"one"_s);
     if (const TargetState *primary = primaryOf(state)) {
         input.facts.insert(
             u"PostgreSQL"_s,
             QString::number(QVersionNumber::fromString(primary->version.value_or(QString())).majorVersion()));
+        input.facts.insert(u"PostgreSQL.version"_s, primary->version.value_or(QString()));
+        if (hosts.contains(primary->settings.url.host()))
+            input.facts.insert(u"database"_s, u"local"_s);
         for (const auto &[table, rows] : statusOf(primary->facts)->rows.asKeyValueRange())
             input.facts.insert(u"rows."_s + table, QString::number(rows, 'f', 0));
     }

@@ -69,6 +69,8 @@ public:
         m_made.verdict = prepared.decision == Plan::Decision::Warn && findReason(plan, Kind::NotNow)
                              ? say(QT_TRANSLATE_NOOP("Wording", "Not now"))
                              : PlanWording(m_wording).decision(prepared.decision);
+        if (const PlanReason *untried = findReason(plan, Kind::Untried); untried && m_steps)
+            m_made.caveat = once(say(*untried));
         const bool hasWay = !plan.path.empty() && !findReason(plan, Kind::TrialFailed) &&
                             (plan.decision != Plan::Decision::Refuse || plan.path.front().version == plan.to);
         if (prepared.hasUpgradePlan ? hasWay : m_steps != nullptr) {

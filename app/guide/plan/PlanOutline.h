@@ -36,6 +36,7 @@ struct PlanOutline
         QSet<QString> affirmed = {}; ///< the conditions that the user says apply
     };
 
+    QString caveat;  ///< to be read before anything else; may be empty
     QString verdict; ///< `Go, with warnings`, `Not now`, `You are up to date`
     /// Are users cut off, how long will it take, can it be undone? Empty if there is no way to what was asked for.
     std::vector<Answer> answers;

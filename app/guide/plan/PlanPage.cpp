@@ -115,6 +115,8 @@ QString planPage(const Preparation &prepared, const PlanOutline &outline, const 
     const Phrases phrases(wording.language(), nullptr);
     Page page(form == PlanForm::Markdown);
     page.title(prepared.hasUpgradePlan ? words.title(plan) : title);
+    if (!outline.caveat.isEmpty())
+        page.line(outline.caveat);
     page.list({}, {outline.answers.begin(), outline.answers.end()});
     page.line(prepared.hasUpgradePlan && !findReason(plan, PlanReason::Kind::NothingToDo)
                   ? phrases.say({QT_TRANSLATE_NOOP("Wording", "{decision}. {way}.")},
@@ -123,6 +125,10 @@ QString planPage(const Preparation &prepared, const PlanOutline &outline, const 
     page.list({}, outline.circumstances);
     if (!plan.path.empty() && plan.path.front().version != plan.to)
         page.line(pathText(plan, phrases));
+    if (findReason(plan, PlanReason::Kind::RequiredStop) && plan.path.front().isPatchKnown)
+        page.line(
+            phrases.say({QT_TRANSLATE_NOOP("Wording", "Each stage is an upgrade of its own. Begin with {option}.")},
+                        {{"option", QString(u"--to "_s + plan.path.front().toString())}}));
     std::vector<PlanOutline::Line> blockers;
     blockers.reserve(outline.blockers.size());
     for (const Blocker &blocker : outline.blockers)

@@ -102,6 +102,10 @@ QString PlanReason::code() const
         return u"plan.apps_reload"_s;
     case Kind::Repair:
         return u"plan.repair"_s;
+    case Kind::Untried:
+        return u"plan.untried"_s;
+    case Kind::OneWebNode:
+        return u"plan.one_web_node"_s;
     case Kind::NoChecksum:
         return u"plan.no_checksum"_s;
     case Kind::BackgroundMigrations:

@@ -37,6 +37,8 @@ struct PlanReason
         MajorUnknown,
         NoChecksum,
         BackgroundMigrations,
+        Untried,    ///< the steps have not met a real server
+        OneWebNode, ///< so there is no rolling upgrade
         ProxyAssumed,
         NodesLeftOut,
         MinimumUnmet,

@@ -33,10 +33,8 @@ Version releaseAfter(const std::vector<Version> &lastMinors, const Version &mino
 
 PlanStage PlanBuilder::stageAt(const Version &minor) const
 {
-    const auto stop = std::find_if(m_data.stops.begin(), m_data.stops.end(),
-                                   [&minor](const RequiredStop &each) { return each.minor == minor; });
-    const bool isKnown = stop != m_data.stops.end() && stop->atLeast;
-    return {isKnown ? *stop->atLeast : minor, isKnown};
+    const std::optional<Version> patch = m_data.newestPatch(minor);
+    return {patch.value_or(minor), patch.has_value()};
 }
 
 void PlanBuilder::planByStops()
@@ -50,10 +48,13 @@ void PlanBuilder::planByStops()
         planRequiredStops(lineOf(from));
     if (m_plan.path.empty() || m_plan.path.back().version != m_input.to)
         m_plan.path.push_back({m_input.to});
-    const UpgradeStep whole{m_running.front(), m_input.to, m_isMixed};
-    for (const Obstacle &obstacle : obstaclesOf(m_data, whole, m_input.facts)) {
-        if (obstacle.rule)
-            add(reasonOf(m_data, whole, obstacle));
+    Version before = m_running.front();
+    for (const PlanStage &stage : m_plan.path) {
+        const UpgradeStep step{std::exchange(before, stage.version), stage.version, m_isMixed};
+        for (const Obstacle &obstacle : obstaclesOf(m_data, step, m_input.facts)) {
+            if (obstacle.rule)
+                add(reasonOf(m_data, step, obstacle));
+        }
     }
 }
 

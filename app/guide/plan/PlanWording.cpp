@@ -67,9 +67,15 @@ const char *sentenceOf(const PlanReason &reason)
     case Kind::Disagreement:
         return QT_TRANSLATE_NOOP("Wording", "The documents disagree on {about}. {says}. This plan goes by: {used}.");
     case Kind::MinimumUnmet:
+        if (reason.values.contains(u"major"_s))
+            return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {major} ({version} unless it is the "
+                                                "bundled one), but the server runs {seen}. Upgrade it first.");
         return QT_TRANSLATE_NOOP(
             "Wording", "{release} needs {software} {version} or later, but the server runs {seen}. Upgrade it first.");
     case Kind::Minimum:
+        if (reason.values.contains(u"major"_s))
+            return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {major} ({version} unless it is the "
+                                                "bundled one). Check which version you run.");
         return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {version} or later. Check which version you "
                                             "run.");
     case Kind::RollingFault:
@@ -202,9 +208,14 @@ const char *sentenceOf(const PlanReason &reason)
             "Wording",
             "No checksum is known for this download of {to}. The steps check the vendor's signature instead.");
     case Kind::BackgroundMigrations:
+        return "{seen}";
+    case Kind::Untried:
+        return QT_TRANSLATE_NOOP(
+            "Wording", "These steps follow the vendor's documents and have not been tried on a real {product}. "
+                       "Rollcall checks the results, but you run every command that changes something.");
+    case Kind::OneWebNode:
         return QT_TRANSLATE_NOOP("Wording",
-                                 "Before each stage, all background migrations must be finished. Check every database "
-                                 "under Admin > Monitoring > Background migrations; the API lists only the newest 20.");
+                                 "A rolling upgrade needs two nodes that serve users. Upgrade with downtime instead.");
     case Kind::NewerPatch:
         return QT_TRANSLATE_NOOP("Wording", "The target is not the newest patch of {release}. Prefer {latest}: earlier "
                                             "patches can have faults that it fixes.");

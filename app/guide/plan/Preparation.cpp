@@ -13,6 +13,7 @@
 #include "guide/plan/Failover.h"
 #include "guide/plan/Maintaining.h"
 #include "guide/plan/PlanTrial.h"
+#include "guide/plan/StagedUpgrade.h"
 #include "guide/plan/TrialWording.h"
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/FirstStart.h"
@@ -325,6 +326,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.stage.to = first.toString();
         made.stage.values.insert(data.downloadValues(first.version, input.facts.value(QStringLiteral("edition"))));
         addDatabaseVersion(made, state, data.describesLine(first.version));
+        if (!data.stops.empty())
+            prepareStage(made, state, input, data, wording);
         made.versions =
             versionOffers(data, made.plan.from.value_or(Version()), input.today, wording, request.rollbacks);
         if (!data.releases.empty()) {
@@ -358,7 +361,9 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.steps = std::make_shared<const Result<ProcedurePlan>>(complete.error());
         return made;
     }
-    if (earlier && earlier->file == made.file && earlier->stage == made.stage)
+    if (const Result<void> possible = checkStage(made); !possible)
+        made.steps = std::make_shared<const Result<ProcedurePlan>>(possible.error());
+    else if (earlier && earlier->file == made.file && earlier->stage == made.stage)
         made.steps = earlier->steps;
     else
         made.steps = std::make_shared<const Result<ProcedurePlan>>(

@@ -36,6 +36,13 @@ const Release *UpgradeData::release(const Version &version) const
     return found == releases.end() || found->minor != minor ? nullptr : &*found;
 }
 
+std::optional<Version> UpgradeData::newestPatch(const Version &version) const
+{
+    const auto found =
+        std::ranges::find_if(patches, [&version](const Version &each) { return each.isSameRelease(version); });
+    return found == patches.end() ? std::nullopt : std::optional(*found);
+}
+
 bool UpgradeData::describesLine(const Version &version) const
 {
     const Release *line = release(version);

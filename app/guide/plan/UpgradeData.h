@@ -84,6 +84,7 @@ struct UpgradeNote
     bool isDueWhileMixed = false;  ///< `before` is for the time in which two versions run
     bool altersDatabase = false;   ///< `before` does, so it waits for the backup
     bool isForLargeTables = false; ///< `before` is offered only if one of the tables is seen to be large
+    QString sets = {};             ///< a value of the procedure that becomes `yes`, to add a step
     bool operator==(const UpgradeNote &) const = default;
 };
 
@@ -126,8 +127,8 @@ struct Disagreement
 /// A release at which every upgrade that would pass it has to stop.
 struct RequiredStop
 {
-    Version minor;                       ///< the patch is 0
-    std::optional<Version> atLeast = {}; ///< the newest patch that is known; a later one may exist
+    Version minor; ///< the patch is 0
+
     Condition condition = {};
     QString source = {};
     bool operator==(const RequiredStop &) const = default;
@@ -155,6 +156,7 @@ struct UpgradeData
     std::vector<Version> upcoming;  ///< announced on that date, ascending
     std::vector<Version> cancelled; ///< releases that never came out
     std::vector<RequiredStop> stops;
+    std::vector<Version> patches;    ///< the newest known one of each release, ascending, where there are stops
     std::vector<Version> lastMinors; ///< the last release of each major, where there are stops
     std::optional<Version> newest;   ///< the newest release on that date, where there are stops
     std::vector<Minimum> minimums;   ///< ascending
@@ -170,6 +172,8 @@ struct UpgradeData
 
     /// Null: not in the table.
     const Release *release(const Version &version) const;
+    /// Of this version's release, from `patches`.
+    std::optional<Version> newestPatch(const Version &version) const;
     /// Whether the notes cover this version's line, if not its patch.
     bool describesLine(const Version &version) const;
     QDate versionsAsOf() const { return feedAt.isValid() ? feedAt.date() : asOf; }

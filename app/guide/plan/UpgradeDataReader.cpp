@@ -202,6 +202,7 @@ UpgradeNote readNote(const Field &row)
     note.afterSql = row.at("afterSql"_L1).texts().join(u'\n');
     note.isDueWhileMixed = row.at("due"_L1).choice({u"before"_s, u"mixed"_s}) == 1;
     note.altersDatabase = row.at("altersDatabase"_L1).flag();
+    note.sets = row.at("sets"_L1).text();
     note.isForLargeTables = row.at("forLargeTables"_L1).flag();
     return note;
 }
@@ -241,11 +242,23 @@ RequiredStop readStop(const Field &row)
 {
     RequiredStop stop;
     stop.minor = row.at("minor"_L1).minor();
-    if (row.at("atLeast"_L1).isThere())
-        stop.atLeast = row.at("atLeast"_L1).version();
+
     stop.condition = readCondition(row);
     stop.source = row.at("source"_L1).text();
     return stop;
+}
+
+/// Older files name them with the stops.
+std::vector<Version> readPatches(const Field &root)
+{
+    const auto ofStop = [](const Field &row) {
+        return row.at("atLeast"_L1).isThere() ? row.at("atLeast"_L1).version() : Version();
+    };
+    std::vector<Version> patches = root.at("patches"_L1).isThere() ? root.at("patches"_L1).rows(readVersion)
+                                                                   : root.at("stops"_L1).rows<Version>(ofStop);
+    std::erase(patches, Version());
+    std::ranges::sort(patches);
+    return patches;
 }
 
 Minimum readMinimum(const Field &row)
@@ -283,6 +296,7 @@ Result<UpgradeData> parseUpgradeData(const QByteArray &json)
     data.upcoming = root.at("upcoming"_L1).rows<Version>([](const Field &row) { return row.at("minor"_L1).minor(); });
     data.cancelled = root.at("neverReleased"_L1).rows(readMinor);
     data.stops = root.at("stops"_L1).rows(readStop);
+    data.patches = readPatches(root);
     data.lastMinors = root.at("lastMinors"_L1).rows(readMinor);
     data.minimums = root.at("minimums"_L1).rows(readMinimum);
     data.rules = root.at("rules"_L1).rows(readRule);

@@ -319,7 +319,7 @@ private:
             if (each.kind == GateKind::Proved)
                 gate.id += u'.' + proofKindName(each.proof);
             gate.kind = each.kind;
-            if (!isPersons && !isProxys && !isOfDatabase(each.kind)) {
+            if (!isPersons && !isProxys && !gate.takesOutput() && !isOfDatabase(each.kind)) {
                 gate.nodes = within(each.of, nodes);
                 if (each.kind == GateKind::SameConfiguration && !nodes.isEmpty()) // not those that are started later
                     gate.nodes.removeIf([&](const QString &node) {
@@ -452,7 +452,12 @@ private:
     {
         if (line == "{command}"_L1) // the user's own, which is no word of ours
             return m_request.values.value(u"command"_s);
-        const QString run = withKubectl(withCompose(m_values->withMerge(line, node), m_nodes[node].install), m_file);
+        QString run = m_values->withMerge(line, node);
+        if (const InstallSettings &install = m_nodes[node].install; run.contains("{asRoot}"_L1))
+            run.replace("{asRoot}"_L1, install.kind == InstallSettings::Kind::Docker
+                                           ? Operations::ofService(install).expanded(u"sudo {service.exec}"_s)
+                                           : u"sudo"_s);
+        run = withKubectl(withCompose(run, m_nodes[node].install), m_file);
         for (const QString &name : placeholdersIn(run)) {
             // Empty is a value for those that may be a part of a word; a missing one is null.
             if (!m_values->value(name, node).isNull())

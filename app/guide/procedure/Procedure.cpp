@@ -46,7 +46,7 @@ QJsonArray toJson(const std::vector<Gate> &gates)
             object.insert(u"nodes"_s, QJsonArray::fromStringList(gate.nodes));
         if (!gate.expected.isEmpty())
             object.insert(u"expected"_s, gate.expected);
-        if (gate.kind == GateKind::Proved)
+        if (gate.takesOutput())
             object.insert(u"proof"_s, proofKindName(gate.proof));
         if (!gate.question.isEmpty())
             object.insert(u"question"_s, gate.question.toJson());
@@ -221,7 +221,7 @@ private:
             gate.kind = kind.value_or(GateKind::Confirmed);
             gate.nodes = names(from, "nodes"_L1);
             gate.expected = from.value("expected"_L1).toString();
-            if (gate.kind == GateKind::Proved) {
+            if (gate.takesOutput()) {
                 const auto proof = proofKindFromName(word(from, "proof"_L1));
                 expect(proof.has_value());
                 gate.proof = proof.value_or(ProofKind::DatabaseBackup);

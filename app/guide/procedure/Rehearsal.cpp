@@ -16,6 +16,10 @@ Result<void> checkRehearsal(const ProcedurePlan &plan)
     if (plan.kind().addsNode())
         return Error{u"rehearsal.impossible"_s,
                      u"this cannot be rehearsed: the built-in cluster takes no new servers"_s};
+    const Result<ProcedureBook> book = ProcedureBook::builtIn(plan.product);
+    if (!plan.to.isEmpty() && book && !book.value().procedures().contains(u"upgrade"))
+        return Error{u"rehearsal.impossible"_s,
+                     u"this cannot be rehearsed: the built-in %1 has only one version"_s.arg(plan.product)};
     return {};
 }
 
@@ -32,6 +36,21 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"undrain"_L1, "undrain {node}"_L1},
         Row{"stop"_L1, "stop {node}"_L1},
         Row{"stop-all"_L1, "stop {node}"_L1},
+        Row{"stop-web"_L1, "stop {node}"_L1},
+        Row{"undo-stop-web"_L1, "start {node}"_L1},
+        Row{"drain-again"_L1, "drain {node}"_L1},
+        Row{"undo-drain-again"_L1, "undrain {node}"_L1},
+        Row{"undrain-again"_L1, "undrain {node}"_L1},
+        Row{"package"_L1, "stop {node}"_L1},
+        Row{"package"_L1, "upgrade {node} {to}"_L1},
+        Row{"package"_L1, "start {node}"_L1},
+        Row{"install"_L1, "start {node}"_L1},
+        Row{"reboot"_L1, "stop {node}"_L1},
+        Row{"reboot"_L1, "start {node}"_L1},
+        Row{"stop-for-work"_L1, "stop {node}"_L1},
+        Row{"undo-stop-for-work"_L1, "start {node}"_L1},
+        Row{"start-after-work"_L1, "start {node}"_L1},
+        Row{"undo-start-after-work"_L1, "stop {node}"_L1},
         Row{"replace"_L1, "upgrade {node} {to}"_L1},
         Row{"start"_L1, "start {node}"_L1},
         Row{"start-again"_L1, "start {node}"_L1},
@@ -60,13 +79,18 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"set-config"_L1, "reload {node}"_L1},
     };
     const bool repairs = plan.kind().isRepair() && step.name() == "apply-config"_L1;
-    const QString name = repairs ? u"repair"_s : step.name();
-    const QStringList nodes = step.nodes.isEmpty() ? plan.nodes : step.nodes;
+    // A package does it all in one step, and a restore takes every node back.
+    const bool installs = step.isByHand && step.isMixed && !step.commands.empty() &&
+                          std::ranges::count(step.exit, GateKind::Version, &Gate::kind) > 0;
+    const bool isOwnUpgrade = step.name().endsWith("own-work"_L1) && !plan.to.isEmpty();
+    const QString name = repairs ? u"repair"_s : installs || isOwnUpgrade ? u"package"_s : step.name();
+    const QString version = isOwnUpgrade && plan.isRollback() ? plan.request.from : plan.to;
+    const QStringList nodes = step.nodes.isEmpty() || (installs && plan.isRollback()) ? plan.nodes : step.nodes;
     QStringList commands;
     for (const Row &row : Rows) {
         if (row.step != name)
             continue;
-        const QString command = QString(row.command).replace("{to}"_L1, plan.to);
+        const QString command = QString(row.command).replace("{to}"_L1, version);
         const QStringList keys = command.contains("{key}"_L1) ? plan.keys : QStringList{QString()};
         for (const QString &node : command.contains("{node}"_L1) ? nodes : QStringList{QString()}) {
             for (const QString &key : keys)

@@ -280,7 +280,7 @@ private:
             gate.kind = kind.value_or(GateKind::Confirmed);
             gate.of = each.word("of", Scopes, std::optional(Scope::Own));
             gate.expected = templateText(each, "expect", gate.kind == GateKind::Version);
-            const bool isProof = gate.kind == GateKind::Proved;
+            const bool isProof = gate.kind == GateKind::Proved || gate.kind == GateKind::BackgroundMigrations;
             gate.question = templateText(each, "ask", gate.kind == GateKind::Confirmed || isProof);
             gate.since = each.text("since");
             gate.when = readWhen(each);
@@ -477,6 +477,7 @@ const QStringList &ownPlaceholders()
                                                                       u"hasPeer"_s,
                                                                       u"hasOwnWork"_s,
                                                                       u"kubectl"_s,
+                                                                      u"asRoot"_s,
                                                                       u"databaseIn"_s,
                                                                       u"procedure"_s,
                                                                       u"variables"_s,

@@ -66,6 +66,8 @@ Milliseconds stallLimitOf(const RolloutState &state, const ClusterFile &file)
     }
     if (state.current()->traits.has(PlanTrait::Reboots))
         limit = std::max<Milliseconds>(limit, 10min);
+    if (state.current()->isByHand && !state.current()->worked.isEmpty())
+        limit = 1h; // a package that migrates may take that long
     const bool starts = std::ranges::count(state.current()->exit, GateKind::Restarted, &Gate::kind) > 0;
     return std::max(limit, 8 * file.interval) + (starts ? file.settings(TargetId{0}).startupGrace : 0ms);
 }

@@ -22,6 +22,7 @@ bool isLasting(GateKind kind)
     case GateKind::Stopped:
     case GateKind::Restarted:
     case GateKind::Migrations:
+    case GateKind::BackgroundMigrations:
     case GateKind::LeftCluster:
     case GateKind::Goroutines:
     case GateKind::OutOfProxy:

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/Rollback.h"
 
+#include "base/Edition.h"
 #include "base/JournalEnding.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
@@ -24,8 +25,9 @@ QString schemaSince(const RolloutState &state, const ClusterState &cluster)
 {
     if (!state.plan->kind().isUpgrade())
         return state.plan->request.values.value(u"schema"_s, u"same"_s);
-    bool wasStarted = std::ranges::any_of(
-        cluster.targets, [&state](const TargetStatePtr &target) { return target->version == state.plan->to; });
+    bool wasStarted = std::ranges::any_of(cluster.targets, [&state](const TargetStatePtr &target) {
+        return withoutEdition(target->version) == state.plan->to;
+    });
     bool isUnchanged = false;
     for (std::size_t i = 0; i < state.plan->steps.size(); ++i) {
         const ProcedureStep &step = state.plan->steps[i];
@@ -64,7 +66,8 @@ OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
     OldNodes old;
     for (const TargetStatePtr &node : cluster.targets) {
         const QString &name = node->settings.name;
-        if (!node->settings.isNode() || node->version != state.plan->request.from || state.isBeingWorkedOn(name))
+        if (!node->settings.isNode() || withoutEdition(node->version) != state.plan->request.from ||
+            state.isBeingWorkedOn(name))
             continue;
         const auto isTrouble = [&node](const Finding &finding) {
             const Family family = familyOf(finding.code);
@@ -147,7 +150,8 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
     for (const TargetStatePtr &target : cluster.targets) {
         if (request.values.contains(u"schema"_s) &&
             (target->settings.isPod() || plan.nodes.contains(target->settings.name)) && target->version &&
-            target->version != plan.from && target->version != plan.to && state.phase == RolloutPhase::Completed)
+            withoutEdition(target->version) != plan.from && withoutEdition(target->version) != plan.to &&
+            state.phase == RolloutPhase::Completed)
             return Error{u"rollback.outdated"_s, u"%1 has been changed to %2 since this journal ended"_s.arg(
                                                      target->settings.name, Wording::plain(*target->version))};
     }

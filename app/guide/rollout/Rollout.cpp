@@ -318,7 +318,7 @@ bool Rollout::judge()
                     memory->second.isProven != status.result.isProven ||
                     ((isOfDatabase(gate.kind) || gate.kind == GateKind::NoWorse || status.result.isDoubtful) &&
                      memory->second.evidence.text != status.result.evidence.text) ||
-                    ((gate.kind == GateKind::RolledOut ||
+                    ((gate.kind == GateKind::RolledOut || gate.kind == GateKind::BackgroundMigrations ||
                       (gate.kind == GateKind::NoWorse &&
                        (!status.result.holds() || soakLeft().value_or(Milliseconds(0)) < m_cluster->file->interval))) &&
                      memory->second.evidence != status.result.evidence);

@@ -150,7 +150,7 @@ Result<void> Rollout::confirm(const QString &gate)
 Result<ProofResult> Rollout::prove(const QString &gate, const QString &pasted)
 {
     const GateStatus *of = status(gate);
-    if (!of || of->gate.kind != GateKind::Proved)
+    if (!of || !of->gate.takesOutput())
         return noSuchGate();
     RolloutEvent stated = newEvent(Kind::Stated);
     stated.gate = gate;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/StepAdvice.h"
 
+#include "base/Edition.h"
 #include "base/ShellQuoting.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
@@ -344,8 +345,8 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
     const ProcedureStep *step = state.current();
     const auto awaited = std::ranges::find_if_not(rollout.gates(), &GateStatus::passes);
     if (!step || state.isPaused || !step->request.isEmpty() || awaited == rollout.gates().end() ||
-        &*awaited == rollout.question() || !soak::holdOf(state).isEmpty() ||
-        (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))
+        &*awaited == rollout.question() || awaited->gate.kind == GateKind::BackgroundMigrations ||
+        !soak::holdOf(state).isEmpty() || (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))
         return std::nullopt;
     const std::optional<std::size_t> first = firstOfItsKind(state);
     const bool isOnlyRunning = state.openRun() && awaited->gate.nodes.isEmpty();
@@ -388,7 +389,7 @@ std::optional<StepAdvice> newErrorsOf(const Rollout &rollout)
     const QString &version = rollout.state().plan->to;
     std::map<QString, QStringList> patterns;
     for (const TargetStatePtr &target : rollout.cluster()->targets) {
-        if (!target->facts.reachability.isLive() || (!version.isEmpty() && target->version != version))
+        if (!target->facts.reachability.isLive() || (!version.isEmpty() && withoutEdition(target->version) != version))
             continue; // they are of an earlier process
         for (const QString &pattern : target->facts.log.newPatterns)
             patterns[pattern].append(target->settings.name);

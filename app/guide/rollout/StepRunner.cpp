@@ -52,6 +52,8 @@ QLatin1StringView sourceOf(ProofKind proof)
         return "sha256sum -c"_L1;
     case ProofKind::InstalledVersion:
         return "mattermost version"_L1;
+    case ProofKind::Output:
+        return ""_L1;
     }
     return {};
 }
@@ -300,7 +302,7 @@ void StepRunner::proveByOutput()
     std::map<QString, QString> outputs; // by gate
     for (const Gate &gate : step.exit) {
         for (const auto &[index, run] : done) {
-            if (gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
+            if (!gate.takesOutput() || !step.commands[index].run.contains(sourceOf(gate.proof)))
                 continue;
             outputs[gate.id] = run->output;
             if (!judgeProof(gate.proof, run->output, gate.expected, m_clock.utc()).isGood)

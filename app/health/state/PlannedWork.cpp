@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/state/PlannedWork.h"
 
+#include "base/Edition.h"
 #include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
@@ -28,7 +29,8 @@ bool isOfUpgrade(const Finding &finding, const PlannedWork::Upgrade &upgrade)
 {
     const QStringList versions = finding.evidence.value("versions"_L1).toObject().keys();
     return std::all_of(versions.begin(), versions.end(), [&upgrade](const QString &version) {
-        return version == fit(upgrade.from) || version == fit(upgrade.to);
+        const QString bare = withoutEdition(version);
+        return bare == withoutEdition(fit(upgrade.from)) || bare == withoutEdition(fit(upgrade.to));
     });
 }
 

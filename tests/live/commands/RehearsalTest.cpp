@@ -27,10 +27,10 @@ struct LiveRehearsal : testing::Test
     LiveRehearsal() { qputenv("XDG_RUNTIME_DIR", runtime.path().toLocal8Bit()); }
     ~LiveRehearsal() override { qputenv("XDG_RUNTIME_DIR", before); }
 
-    std::unique_ptr<RehearsalClient> client(bool isStarted, const QString &release = {})
+    std::unique_ptr<RehearsalClient> client(bool isStarted, const QString &release = {}, const QString &product = {})
     {
         auto made = std::make_unique<RehearsalClient>(
-            clock, RehearsalClient::Options{.program = Program::path(), .release = release});
+            clock, RehearsalClient::Options{.program = Program::path(), .release = release, .product = product});
         QObject::connect(made.get(), &RehearsalClient::failed, made.get(),
                          [this](const Error &error) { failures.append(error.code); });
         if (isStarted)
@@ -80,6 +80,17 @@ TEST_F(LiveRehearsal, IsStartedOnceAndFoundAgain)
     failures.clear();
     client(false);
     EXPECT_EQ(failures, QStringList{u"rehearsal.none"_s});
+}
+
+TEST_F(LiveRehearsal, RunsTheProductThatWasAskedFor)
+{
+    client(true); // it lingers
+    client(false, {}, u"gitlab"_s);
+    EXPECT_EQ(std::exchange(failures, {}), QStringList{u"rehearsal.none"_s});
+    const auto gitlab = client(true, {}, u"gitlab"_s);
+    ASSERT_TRUE(gitlab->isOpen()) << failures.join(u' ').toStdString();
+    EXPECT_EQ(gitlab->nodes().at(0).name, u"gl1"_s);
+    gitlab->leave();
 }
 
 TEST_F(LiveRehearsal, RunsTheVersionThatWasAskedFor)

@@ -229,8 +229,8 @@ TEST_F(UpgradeTest, WhatIsNoVersionOrNoNodeIsRefused)
     EXPECT_EQ(cluster->perform(Task::Stop, u""_s).error().code, u"demo.unknown_node"_s);
     EXPECT_EQ(cluster->perform(Task::Reload, u"node1"_s).error().code, u"demo.node_down"_s);
     DemoCluster gitlab(DemoCluster::Options{.product = u"gitlab"_s, .clock = &clock});
-    EXPECT_TRUE(gitlab.nodeStates().empty());
-    EXPECT_EQ(gitlab.perform(Task::Stop, u"gl1"_s).error().code, u"demo.unfit_node"_s);
+    EXPECT_EQ(gitlab.upgrade(u"gl1"_s, u"18.2.8"_s).error().code, u"demo.node_running"_s);
+    EXPECT_EQ(gitlab.upgrade(u"gl1"_s, u"latest"_s).error().code, u"demo.unknown_release"_s);
     EXPECT_FALSE(gitlab.changeSetting(u"ServiceSettings.SiteURL"_s, u"x"_s).ok());
 }
 

@@ -29,8 +29,7 @@ TEST(GitLabPlan, StopsWhereTheDatabaseIsMigrated)
     const Plan plan = planned(withInterruption(upgrade({u"17.3.7"_s}, u"18.5.2"_s)));
     EXPECT_EQ(plan.decision, Decision::Refuse);
     EXPECT_EQ(codes(plan.reasons).front(), u"plan.required_stop"_s);
-    // The newest patch where the documents name one.
-    EXPECT_EQ(path(plan), (QStringList{u"17.5"_s, u"17.8"_s, u"17.11"_s, u"18.2.6"_s, u"18.5.2"_s}));
+    EXPECT_EQ(path(plan), (QStringList{u"17.5.5"_s, u"17.8.7"_s, u"17.11.7"_s, u"18.2.8"_s, u"18.5.2"_s}));
 }
 
 TEST(GitLabPlan, BetweenTwoStopsItIsOneStep)
@@ -60,10 +59,10 @@ TEST(GitLabPlan, WithoutDowntimeItTakesEveryMinor)
     const Plan plan = planned(upgrade({u"17.10.3"_s}, u"18.2.6"_s));
     EXPECT_EQ(plan.decision, Decision::Refuse);
     EXPECT_THAT(codes(plan.reasons), Contains(u"plan.rolling_distance"_s));
-    EXPECT_EQ(path(plan), (QStringList{u"17.11"_s, u"18.0"_s, u"18.1"_s, u"18.2.6"_s}));
-    EXPECT_EQ(notesOf(plan), QStringList{u"pipelines-mixed-17-18"_s});
-    EXPECT_EQ(notesOf(planned(upgrade({u"18.1.1"_s}, u"18.2.5"_s))), QStringList{u"pushes-fail-18-2"_s});
-    EXPECT_EQ(notesOf(planned(withInterruption(upgrade({u"18.1.1"_s}, u"18.2.5"_s)))), QStringList());
+    EXPECT_EQ(path(plan), (QStringList{u"17.11.7"_s, u"18.0.6"_s, u"18.1.6"_s, u"18.2.6"_s}));
+    EXPECT_EQ(notesOf(plan), (QStringList{u"postgresql-16"_s, u"pipelines-mixed-17-18"_s}));
+    EXPECT_EQ(planned(upgrade({u"18.1.6"_s}, u"18.2.2"_s)).decision, Decision::Refuse);
+    EXPECT_EQ(planned(withInterruption(upgrade({u"18.1.6"_s}, u"18.2.2"_s))).decision, Decision::Go);
     EXPECT_EQ(planned(upgrade({u"18.1.1"_s}, u"18.2.6"_s)).decision, Decision::Go);
 }
 
@@ -72,15 +71,35 @@ TEST(GitLabPlan, ShowsTheKnownFaultsOfAStep)
     EXPECT_EQ(notesOf(planned(upgrade({u"18.4.1"_s}, u"18.5.1"_s))), QStringList{u"health-404-18-5"_s});
     EXPECT_EQ(notesOf(planned(upgrade({u"18.4.1"_s}, u"18.5.2"_s))), QStringList());
     EXPECT_EQ(notesOf(planned(upgrade({u"18.11.7"_s}, u"19.0.1"_s))),
-              (QStringList{u"mattermost-keys"_s, u"blocked-without-keys"_s, u"old-distributions"_s,
-                           u"registry-s3-driver"_s}));
+              (QStringList{u"blocked-without-keys"_s, u"old-distributions"_s, u"registry-s3-driver"_s}));
     EXPECT_EQ(notesOf(planned(upgrade({u"18.11.9"_s}, u"19.0.1"_s))),
-              (QStringList{u"mattermost-keys"_s, u"old-distributions"_s, u"registry-s3-driver"_s}));
+              (QStringList{u"old-distributions"_s, u"registry-s3-driver"_s}));
     EXPECT_EQ(notesOf(planned(upgrade({u"19.4.5"_s}, u"19.6.0"_s))),
               (QStringList{u"duo-checkpoints"_s, u"service-ping-secret"_s, u"nginx-zero-buffers"_s}));
     EXPECT_EQ(codes(planned(upgrade({u"19.2.6"_s}, u"19.3.2"_s)).reasons),
               QStringList{u"plan.audit_streaming_fills_redis"_s});
     EXPECT_EQ(planned(upgrade({u"19.2.6"_s}, u"19.3.8"_s)).decision, Decision::Go);
+}
+
+TEST(GitLabPlan, NamesTheFixForAFaultyRelease)
+{
+    for (const auto &[from, to, fixed] : {std::tuple(u"16.11.10"_s, u"17.1.1"_s, u"17.1.8"_s),
+                                          {u"18.2.8"_s, u"18.4.2"_s, u"18.4.6"_s},
+                                          {u"18.8.11"_s, u"18.11.1"_s, u"18.11.11"_s}})
+        EXPECT_EQ(planned(withInterruption(upgrade({from}, to))).reasons.at(0).values.value(u"remedy"_s),
+                  u"Go to %1 instead."_s.arg(fixed));
+    EXPECT_EQ(codes(planned(upgrade({u"18.2.8"_s}, u"18.3.99"_s)).reasons), QStringList{u"plan.release_unknown"_s});
+}
+
+TEST(GitLabPlan, OnlyTheMajorOfABundledPostgreSqlCounts)
+{
+    PlanInput input = withInterruption(upgrade({u"16.11.10"_s}, u"17.3.7"_s));
+    input.facts = {{u"PostgreSQL"_s, u"14"_s}, {u"PostgreSQL.version"_s, u"14.17"_s}};
+    EXPECT_THAT(codes(planned(input).reasons), Not(Contains(u"plan.minimum"_s)));
+    input.facts.insert(u"PostgreSQL.version"_s, u"14.11"_s);
+    EXPECT_THAT(codes(planned(input).reasons), Contains(u"plan.minimum"_s));
+    input.facts.insert(u"database"_s, u"local"_s);
+    EXPECT_THAT(codes(planned(input).reasons), Not(Contains(u"plan.minimum"_s)));
 }
 
 TEST(GitLabPlan, OtherSoftwareHasToBeNewEnough)
@@ -93,7 +112,7 @@ TEST(GitLabPlan, OtherSoftwareHasToBeNewEnough)
         }
         return list;
     };
-    EXPECT_EQ(minimums(u"17.11.2"_s, u"18.0.1"_s), QStringList{u"PostgreSQL 16.8"_s});
+    EXPECT_EQ(minimums(u"17.11.2"_s, u"18.0.1"_s), QStringList{u"PostgreSQL 16.5"_s});
     EXPECT_EQ(minimums(u"18.11.9"_s, u"19.0.1"_s), (QStringList{u"PostgreSQL 17"_s, u"Redis 7"_s}));
     EXPECT_EQ(minimums(u"18.0.1"_s, u"18.1.1"_s), QStringList());
     EXPECT_EQ(minimums(u"15.11.13"_s, u"16.1.0"_s), QStringList{u"PostgreSQL 13.6"_s});
@@ -110,10 +129,10 @@ TEST(GitLabPlan, NamesThePostgreSqlOfEachMajorOnTheWay)
         }
         return list.join(u", "_s);
     };
-    EXPECT_EQ(needs(PlanReason::Kind::Minimum), u"16.0: 13.6, 17.0: 14.14, 18.0: 16.8"_s);
+    EXPECT_EQ(needs(PlanReason::Kind::Minimum), u"16.0: 13.6, 17.0: 14.14, 18.0: 16.5"_s);
     input.facts.insert(u"PostgreSQL"_s, u"15"_s);
     EXPECT_EQ(needs(PlanReason::Kind::Minimum), QString());
-    EXPECT_EQ(needs(PlanReason::Kind::MinimumUnmet), u"18.0: 16.8"_s);
+    EXPECT_EQ(needs(PlanReason::Kind::MinimumUnmet), u"18.0: 16.5"_s);
 }
 
 // Over all pairs of stops: none that everybody needs is left out, and every stage goes up.

@@ -34,9 +34,12 @@ std::vector<Plan> manyPlans()
         plans.push_back(makePlan(input, builtIn(u"gitlab"_s)));
     // Added while the steps are prepared.
     for (const auto kind :
-         {PlanReason::Kind::NoChecksum, PlanReason::Kind::ProxyAssumed, PlanReason::Kind::NodesLeftOut})
+         {PlanReason::Kind::NoChecksum, PlanReason::Kind::ProxyAssumed, PlanReason::Kind::NodesLeftOut,
+          PlanReason::Kind::BackgroundMigrations, PlanReason::Kind::Untried, PlanReason::Kind::OneWebNode})
         plans.front().remarks.push_back(
-            {kind, PlanReason::Weight::Remark, {{u"to"_s, u"11.9.1"_s}, {u"names"_s, u"tm1"_s}}});
+            {kind,
+             PlanReason::Weight::Remark,
+             {{u"to"_s, u"11.9.1"_s}, {u"names"_s, u"tm1"_s}, {u"seen"_s, u"One has failed."_s}}});
     return plans;
 }
 

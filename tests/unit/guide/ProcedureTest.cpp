@@ -114,6 +114,11 @@ TEST(Procedure, AllOfThemCanBeFilledInForEveryWayOfInstallation)
                                 asked.values.insert(u"newPrimary"_s, u"db2"_s);
                             }
                             const auto plan = book.value().plan(file, asked);
+                            if (product == u"gitlab" && asked.kind().isUpgrade() &&
+                                kind != InstallSettings::Kind::Package) {
+                                EXPECT_FALSE(plan);
+                                continue;
+                            }
                             ASSERT_TRUE(plan) << procedure.toStdString() << ' ' << strategy.toStdString() << ": "
                                               << plan.error().message.toStdString();
                             expectWhole(plan.value(), commands);

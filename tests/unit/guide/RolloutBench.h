@@ -148,6 +148,7 @@ public:
         case ProofKind::InstalledVersion:
             return u"Version: %1\nBuild Number: %1\n"_s.arg(gate.expected);
         case ProofKind::MysqlBackup:
+        case ProofKind::Output:
         case ProofKind::Checkpoint:
             break;
         case ProofKind::ProxyConfig:

@@ -144,6 +144,7 @@ void withhold(RolloutBench &bench, const Gate &gate)
     case GateKind::NoOtherPrimary:
     case GateKind::Promoted:
     case GateKind::NoWorse:
+    case GateKind::BackgroundMigrations:
     case GateKind::SafeToStart:
     case GateKind::NoOpenTransactions:
     case GateKind::RolledOut:

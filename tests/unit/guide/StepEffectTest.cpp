@@ -22,6 +22,7 @@ public:
         switch (gate.kind) {
         case GateKind::Confirmed:
         case GateKind::Proved:
+        case GateKind::BackgroundMigrations:
         case GateKind::Restarted:
             return true;
         case GateKind::Stopped:

@@ -19,7 +19,9 @@ TEST_F(GitLabTest, ANodeIsAskedTheseQuestions)
                      u"health http://gl1:8080/-/health"_s, u"liveness http://gl1:8080/-/liveness"_s,
                      u"metrics http://gl1:8080/-/metrics"_s,
                      u"migrations.control http://gl1:8080/health_check/database_cache.json"_s,
-                     u"migrations http://gl1:8080/health_check.json"_s, u"version http://gl1:8080/api/v4/metadata"_s}));
+                     u"migrations http://gl1:8080/health_check.json"_s, u"version http://gl1:8080/api/v4/metadata"_s,
+                     u"background.main http://gl1:8080/api/v4/admin/batched_background_migrations?database=main"_s,
+                     u"background.ci http://gl1:8080/api/v4/admin/batched_background_migrations?database=ci"_s}));
     const ProbeSpecPtr deep = bench.probe(u"gl1"_s, u"readiness.all"_s);
     EXPECT_EQ(deep->interval, std::chrono::seconds(30));
     EXPECT_EQ(deep->http().timeout, std::chrono::seconds(12)); // its checks have ten seconds of their own
@@ -29,7 +31,7 @@ TEST_F(GitLabTest, ANodeIsAskedTheseQuestions)
     for (const ProbeSpecPtr &spec : bench.probes(TargetId{0})) {
         EXPECT_EQ(spec->http().maxRedirects, 0) << spec->id.toStdString();
         const bool hasToken = !spec->http().secretHeaders.empty();
-        EXPECT_EQ(hasToken, spec->id == u"version"_s); // the API alone is asked with it
+        EXPECT_EQ(hasToken, spec->http().url.path().startsWith(u"/api/")); // the API alone is asked with it
     }
     ASSERT_EQ(bench.probe(u"gl1"_s, u"version"_s)->http().secretHeaders.size(), 1U);
     EXPECT_EQ(bench.probe(u"gl1"_s, u"version"_s)->http().secretHeaders[0].first, "PRIVATE-TOKEN");
@@ -332,6 +334,14 @@ TEST_F(GitLabTest, LivenessProvesOnlyThatRailsAnswers)
         EXPECT_TRUE(observation.facts.empty());
     }
     EXPECT_EQ(bench.read(u"gl1"_s, u"health"_s, current("health")).outcome.kind, Kind::Answered);
+}
+
+TEST_F(GitLabTest, ATokenNeedNotListBackgroundMigrations)
+{
+    bench.credentials = withToken();
+    const Observation refused = bench.read(u"gl1"_s, u"background.main"_s, FakeHttp::answer(403, "[]"));
+    EXPECT_EQ(refused.outcome.kind, Kind::Absent);
+    EXPECT_TRUE(refused.facts.empty());
 }
 
 TEST_F(GitLabTest, ARedirectIsNotFollowed)

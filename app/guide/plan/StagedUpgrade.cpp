@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/StagedUpgrade.h"
+
+#include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
+#include "guide/gates/BackgroundMigrations.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+static QString hostOfNode(const TargetSettings &node)
+{
+    return node.connectTo.isEmpty() ? node.url.host() : node.connectTo.section(u':', 0, -2);
+}
+
+/// A host has one package. Installing it early for a Gitaly beside Rails would migrate out of turn.
+static void noteHosts(QMap<QString, QString> &values, const ClusterState &state)
+{
+    int hosts = 0;
+    for (const TargetStatePtr &target : state.targets) {
+        const TargetSettings &node = target->settings;
+        const auto carriesIt = [&node](const TargetStatePtr &other) {
+            const TargetSettings &web = other->settings;
+            if (!servesUsers(web) || web.product != node.product)
+                return false;
+            return node.ssh.isEmpty() || web.ssh.isEmpty() ? hostOfNode(web) == hostOfNode(node) : node.ssh == web.ssh;
+        };
+        if (!node.isNode() || node.product != state.file->product || nodeRole(node).isWatchedOnly)
+            continue;
+        if (!servesUsers(node) && std::ranges::any_of(state.targets, carriesIt))
+            values.insert(node.name + u".isUpgraded"_s, u"yes"_s);
+        else
+            ++hosts;
+    }
+    values.insert(u"hosts"_s, hosts > 1 ? u"several"_s : u"one"_s);
+}
+
+void prepareStage(Preparation &made, const ClusterState &state, const PlanInput &input, const UpgradeData &data,
+                  const Wording &wording)
+{
+    using Kind = PlanReason::Kind;
+    using enum PlanReason::Weight;
+    Plan &plan = made.plan;
+    addReason(plan, {Kind::Untried, Remark, {{u"product"_s, profileOf(plan.product).displayName}}});
+    if (plan.path.empty())
+        return;
+
+    if (!hasDowntime(plan) && input.nodes.size() < 2)
+        addReason(plan, {Kind::OneWebNode, Refusal});
+    if (const GateResult seen = judgeBackgroundMigrations(state); !seen.holds())
+        addReason(plan, {Kind::BackgroundMigrations,
+                         seen.isForPerson ? Remark : Refusal,
+                         {{u"seen"_s, seen.evidence.in(wording.language())}}});
+
+    QMap<QString, QString> &values = made.stage.values;
+    values.insert(u"edition"_s, input.facts.value(u"edition"_s) == u"enterprise" ? u"ee"_s : u"ce"_s);
+    noteHosts(values, state);
+    const PlanStage &stage = plan.path.front();
+    values.insert(u"release"_s, stage.version.release());
+    for (const PlanNote &row : plan.notes) {
+        if (!row.note.sets.isEmpty() && row.stage == stage && row.part != PlanNote::Part::NotConcerned)
+            values.insert(row.note.sets, u"yes"_s);
+    }
+    const QString postgres = u"PostgreSQL"_s;
+    for (const Minimum &minimum : data.minimums) {
+        if (plan.from < minimum.minor && minimum.minor <= stage.version && minimum.needs.contains(postgres) &&
+            !input.facts.contains(postgres)) {
+            values.insert(u"checksPostgres"_s, u"yes"_s);
+            values.insert(u"postgres"_s, minimum.needs.value(postgres).section(u'.', 0, 0));
+        }
+    }
+}
+
+Result<void> checkStage(const Preparation &made)
+{
+    if (!findReason(made.plan, PlanReason::Kind::Untried))
+        return {};
+    if (!made.plan.from)
+        return Error{
+            u"procedure.value"_s,
+            u"the running version is unknown, and so is the path; add a token to the cluster file, or turn on the metrics"_s};
+    if (made.file->kubernetes)
+        return Error{u"procedure.install"_s,
+                     u"there are no steps for this upgrade on Kubernetes; follow the vendor's"_s};
+    return {};
+}
+
+} // namespace rollcall

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/plan/Preparation.h"
+
+namespace rollcall {
+
+/// For a product with stops: judges the installation, and gives the first stage the values that choose its steps.
+void prepareStage(Preparation &made, const ClusterState &state, const PlanInput &input, const UpgradeData &data,
+                  const Wording &wording);
+/// An error if there can be no steps for the stage.
+Result<void> checkStage(const Preparation &made);
+
+} // namespace rollcall

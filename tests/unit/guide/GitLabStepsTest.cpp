@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanPage.h"
+#include "unit/health/Bench.h"
+
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using namespace Qt::StringLiterals;
+using testing::HasSubstr;
+using testing::Not;
+
+class GitLabSteps : public testing::Test
+{
+protected:
+    void run(const QString &version, const QStringList &roles = {u""_s})
+    {
+        bench = std::make_unique<Bench>(int(roles.size()));
+        bench->file.product = u"gitlab"_s;
+        for (int i = 0; i < roles.size(); ++i)
+            bench->file.nodes[std::size_t(i)].role = roles[i];
+        IdentityFact identity;
+        identity.version = version;
+        for (int node = 1; node <= roles.size(); ++node)
+            bench->answer(node, u"ping"_s, {identity});
+    }
+
+    Preparation to(const QString &version, const QString &procedure = u"upgrade-with-downtime"_s)
+    {
+        static const GuideRules rules = GuideRules::load(u"gitlab"_s);
+        return prepare(*bench->state(), {.choices = {.procedure = procedure, .to = version}}, rules);
+    }
+
+    static std::string ids(const Preparation &made)
+    {
+        if (!made.steps->ok())
+            return made.steps->error().message.toStdString();
+        QStringList all;
+        for (const ProcedureStep &step : made.steps->value().steps)
+            all << step.id;
+        return all.join(u' ').toStdString();
+    }
+
+    static std::string page(const Preparation &made)
+    {
+        return planPage(made, outlineOf(made, {}), {}, PlanForm::Brief).toStdString();
+    }
+
+    static std::string command(const Preparation &made, const QString &step)
+    {
+        return made.steps->value().step(step)->commands.at(0).run.toStdString();
+    }
+
+    std::unique_ptr<Bench> bench;
+};
+
+TEST_F(GitLabSteps, OneHostKeepsItsEditionAndIsNeverRolled)
+{
+    run(u"18.2.8"_s);
+    const Preparation made = to(u"18.5.7"_s);
+    ASSERT_EQ(ids(made), "app1.check-background app1.check-gitlab app1.check-keys app1.fetch app1.save pause-runners "
+                         "app1.install-first app1.check-again app1.verify-web try app1.await-background");
+    EXPECT_THAT(command(made, u"app1.install-first"_s), HasSubstr("gitlab-ce=18.5.7-ce.0"));
+    EXPECT_THAT(page(made), HasSubstr("to 18.5.7\nThese steps follow the vendor's documents"));
+    EXPECT_THAT(page(made), HasSubstr("From step 7 on, the only way back is to restore"));
+    EXPECT_EQ(to(u"18.3.6"_s, u"upgrade"_s).plan.decision, Plan::Decision::Refuse);
+}
+
+TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
+{
+    run(u"17.7.7-ee"_s, {u"sidekiq"_s, u"rails"_s, u"rails"_s, u"praefect"_s, u"gitaly"_s});
+    const Preparation rolling = to(u"17.8.7"_s, u"upgrade"_s);
+    ASSERT_THAT(
+        ids(rolling),
+        HasSubstr(
+            "app5.roll-storage app4.roll-storage app2.drain app2.roll-first app2.undrain app2.soak app3.drain "
+            "app3.roll app3.undrain app3.soak app1.roll others.compare-new-secrets rest.verify-web app2.migrate-late"));
+    EXPECT_THAT(page(rolling), Not(HasSubstr("No step cuts")));
+    const Preparation stopping = to(u"17.8.7"_s);
+    ASSERT_THAT(ids(stopping),
+                HasSubstr("stop-web other-hosts app5.install-storage app4.install-storage app2.install-first"));
+    for (const Preparation *made : {&rolling, &stopping}) {
+        for (const ProcedureStep &step : made->steps->value().steps) {
+            const bool onlyReads = step.name().contains(QRegularExpression(u"^(check|compare|await)-"_s));
+            EXPECT_EQ(step.isByHand, !onlyReads && !step.commands.empty()) << step.id.toStdString();
+        }
+    }
+}
+
+TEST_F(GitLabSteps, AContainerIsCheckedFromInside)
+{
+    run(u"18.2.8-ee"_s);
+    ClusterFile file = bench->file;
+    file.install.emplace().kind = InstallSettings::Kind::Docker;
+    file.install->service = u"web"_s;
+    const Preparation made =
+        prepare(*bench->state(), {.choices = to(u"18.5.7"_s).stage, .file = std::make_shared<ClusterFile>(file)},
+                GuideRules::load(u"gitlab"_s));
+    ASSERT_EQ(ids(made), ids(to(u"18.5.7"_s)));
+    EXPECT_THAT(command(made, u"app1.check-keys"_s),
+                HasSubstr("sudo docker exec web gitlab-ctl check-config --version=18.5 "));
+    EXPECT_THAT(command(made, u"app1.fetch"_s), HasSubstr("gitlab/gitlab-ee:18.5.7-ee.0"));
+}
+
+TEST_F(GitLabSteps, JudgesPostgreSqlAndRemovedKeys)
+{
+    run(u"17.8.7-ee"_s);
+    EXPECT_THAT(ids(to(u"17.11.7"_s)), HasSubstr("check-room"));
+    EXPECT_THAT(page(to(u"17.11.7"_s)), HasSubstr("bundled PostgreSQL 14"));
+    run(u"17.11.7-ee"_s);
+    EXPECT_THAT(ids(to(u"18.2.8"_s)), HasSubstr("check-postgres"));
+    EXPECT_THAT(page(to(u"18.2.8"_s)), HasSubstr("check-config"));
+    const auto set = [this](const QString &key) {
+        bench->answer(1, u"settings"_s, {InspectionFact{u"settings"_s, {{u"values"_s, QJsonObject{{key, 1}}}}}});
+    };
+    set(u"git_data_dirs.default.path"_s);
+    EXPECT_EQ(to(u"18.2.8"_s).plan.decision, Plan::Decision::Refuse);
+    set(u"puma.port"_s);
+    EXPECT_THAT(page(to(u"18.2.8"_s)), Not(HasSubstr("git_data_dirs")));
+}
+
+TEST_F(GitLabSteps, ThereAreNoneWithoutAVersion)
+{
+    run({});
+    EXPECT_THAT(ids(to(u"15.11.13"_s)), HasSubstr("the running version is unknown"));
+}
+
+TEST_F(GitLabSteps, NeitherTheCommandItselfNorAPartOfTheOutputIsProof)
+{
+    run(u"18.2.8-ee"_s);
+    const ProcedurePlan plan = to(u"18.5.7"_s).steps->value();
+    const auto proves = [&plan](const QString &id, QString output) {
+        const ProcedureStep *step = plan.step(u"app1."_s + id);
+        for (const ProcedureCommand &each : step->commands)
+            output.prepend(each.run + u'\n');
+        return judgeProof(step->exit[0].proof, output, step->exit[0].expected, {}).isGood;
+    };
+    EXPECT_FALSE(proves(u"save"_s, u"The data is saved."_s));
+    EXPECT_TRUE(proves(u"save"_s, u"The data is saved.\r\n The secrets are saved.\r\n"_s));
+    EXPECT_FALSE(proves(u"check-keys"_s, u"Skipping config check.\nNo removed setting is in use."_s));
+    EXPECT_FALSE(proves(u"check-background"_s, u"All finished.\nUnfinished: Backfill"_s));
+    EXPECT_TRUE(proves(u"check-background"_s, u"All finished."_s));
+    EXPECT_FALSE(proves(u"install-first"_s, u"Upgrade complete!"_s));
+}
+
+} // namespace
+} // namespace rollcall::test
