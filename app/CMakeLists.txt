@@ -7,7 +7,8 @@ rollcall_room(redaction redaction DEPENDS rollcall_base)
 rollcall_room(cluster cluster DEPENDS rollcall_platform Qt6::Network)
 set(resources ${CMAKE_SOURCE_DIR}/resources)
 file(GLOB knowledge CONFIGURE_DEPENDS ${resources}/products/*.json ${resources}/proxies/*.json ${resources}/services/*.json
-     ${resources}/causes/*.json ${resources}/checks/*.json ${resources}/parts/*.json ${resources}/proxies/logs/*.json)
+     ${resources}/causes/*.json ${resources}/checks/*.json ${resources}/parts/*.json ${resources}/proxies/logs/*.json
+     ${resources}/settings/*.json)
 qt_add_resources(rollcall_cluster knowledge PREFIX / BASE ${resources} FILES ${knowledge})
 qt_add_resources(rollcall_redaction fields PREFIX / BASE ${resources} FILES ${resources}/redaction/log-fields.json)
 rollcall_room(stacks stacks DEPENDS rollcall_base)
@@ -67,6 +68,8 @@ pkg_check_modules(ROLLCALL_GPGME REQUIRED IMPORTED_TARGET gpgme)
 pkg_check_modules(ROLLCALL_ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
 target_link_libraries(rollcall_bundle PRIVATE PkgConfig::ROLLCALL_ARCHIVE PkgConfig::ROLLCALL_ZIP PkgConfig::ROLLCALL_ISAL
                       PkgConfig::ROLLCALL_GPGME ZLIB::ZLIB)
+find_library(ROLLCALL_TOML tomlplusplus REQUIRED) # only TomlSettings.cpp includes it
+target_link_libraries(rollcall_bundle PRIVATE ${ROLLCALL_TOML})
 rollcall_room(products products DEPENDS rollcall_health rollcall_postgres)
 rollcall_room(trust trust DEPENDS rollcall_kube rollcall_products rollcall_host rollcall_secrets)
 rollcall_room(watch watch DEPENDS rollcall_trust rollcall_history rollcall_guide rollcall_bundle)

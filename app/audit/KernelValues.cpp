@@ -23,6 +23,7 @@ struct KernelRow
     QLatin1StringView name;
     Wants wants;
     QLatin1StringView value;
+    bool isOptional = false; ///< containers and older scripts do not show it
 };
 
 constexpr std::array Recommended{
@@ -34,6 +35,7 @@ constexpr std::array Recommended{
     KernelRow{"net.ipv4.tcp_notsent_lowat"_L1, Wants::AtMost, "16384"_L1},
     KernelRow{"net.ipv4.tcp_rmem"_L1, Wants::LastAtLeast, "2500000"_L1},
     KernelRow{"net.ipv4.tcp_wmem"_L1, Wants::LastAtLeast, "2500000"_L1},
+    KernelRow{"net.ipv4.tcp_mem"_L1, Wants::LastAtLeast, "1638400"_L1, true},
     KernelRow{"net.core.somaxconn"_L1, Wants::AtLeast, "4096"_L1},
     KernelRow{"net.core.default_qdisc"_L1, Wants::Equal, "fq"_L1},
     KernelRow{"net.core.rmem_max"_L1, Wants::AtLeast, "16777216"_L1},
@@ -78,7 +80,7 @@ KernelVerdict judgeKernel(const HostFacts &host)
     for (const KernelRow &row : Recommended) {
         const auto value = host.kernel.find(row.name);
         if (value == host.kernel.end())
-            verdict.isKnown = false;
+            verdict.isKnown = verdict.isKnown && row.isOptional;
         else if (!holds(row, *value))
             verdict.differences.push_back({row.name, *value, row.value});
     }

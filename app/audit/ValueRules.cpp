@@ -6,7 +6,10 @@
 #include "cluster/BuiltInData.h"
 #include "health/catalogue/Entry.h"
 #include "health/rules/ValueTable.h"
+#include "health/state/Balancer.h"
 #include "health/state/Databases.h"
+#include "health/state/Workload.h"
+#include <QDir>
 
 #include <QJsonArray>
 #include <QLocale>
@@ -85,6 +88,32 @@ void addDatabase(NodeValues &values, const AuditInput &input)
     values[u"database.unvacuumed_days"_s] = QString::number(status.unvacuumedDays);
 }
 
+void addHealthChecks(NodeValues &values, const AuditInput &input, const TargetState &node)
+{
+    values[u"node.product"_s] = node.settings.product;
+    values[u"node.role"_s] = node.settings.role;
+    if (const WorkloadFact *workload = workloadOf(input.state())) {
+        for (const auto &[probe, target] : workload->probes.asKeyValueRange())
+            values[u"pod."_s + probe] = target;
+    }
+    const BalancerFact *balancer = input.proxy() ? current(input.proxy()->facts.balancer) : nullptr;
+    if (!balancer)
+        return;
+    for (const BalancerFact::Server &row : balancerRows(*balancer, input.file(), node.id)) {
+        if (row.status == u"no check")
+            values[u"proxy.unchecked_backend"_s] = row.backend;
+    }
+}
+
+/// Hosts are only asked about the data folder, which is where compliance reports go by default.
+void addComplianceDisk(NodeValues &values, const HostFacts &host, const TargetState &node)
+{
+    const QString folder =
+        QDir::cleanPath(QDir(node.settings.install.path).filePath(values.value(u"ComplianceSettings.Directory"_s)));
+    if (const HostDisk *disk = folder == dataPathOf(node) ? host.diskOf(folder) : nullptr)
+        values[u"compliance.file_system"_s] = disk->type;
+}
+
 /// Settings, and figures under the names that a support packet has for them.
 NodeValues nodeValues(const AuditInput &input, const TargetState &node)
 {
@@ -100,6 +129,7 @@ NodeValues nodeValues(const AuditInput &input, const TargetState &node)
         set(u"server.load_average_15m"_s, host->load);
         set(u"server.total_memory_mb"_s, host->memoryMiB);
         set(u"server.available_memory_mb"_s, host->availableMemoryMiB);
+        addComplianceDisk(values, *host, node);
     }
     set(u"server.whole_cpu_limit"_s, std::optional(std::ceil(number(u"server.container_cpu_limit"_s))));
     set(u"license.most_users"_s, std::optional(number(u"license.users"_s) + number(u"license.extra_users"_s)));
@@ -113,6 +143,7 @@ NodeValues nodeValues(const AuditInput &input, const TargetState &node)
     values[u"file_store.folder"_s] = values.value(u"FileSettings.Directory"_s, u"./data/"_s);
     addSupport(values, node, today);
     addDatabase(values, input);
+    addHealthChecks(values, input, node);
     return values;
 }
 
@@ -182,7 +213,7 @@ std::vector<Check> valueChecks(const AuditInput &input)
     const ValuesByNode nodes = valuesByNode(input);
     std::vector<Check> checks;
     for (const ValueRule &rule : valueRules()) {
-        if (rule.table == input.file().product && rule.places.contains(u"audit"))
+        if ((rule.table == input.file().product || rule.table == u"common") && rule.places.contains(u"audit"))
             checks.push_back(checkByRule(input, rule, nodes));
     }
     std::erase_if(checks, [](const Check &check) { return check.message.isEmpty(); });

@@ -3,6 +3,7 @@
 #include "commands/ComparisonReport.h"
 #include "commands/Command.h"
 #include "commands/PlainReport.h"
+#include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 #include <QJsonArray>
 #include <array>
@@ -25,6 +26,11 @@ QString omissionReason(const InventoryComparison::Omission &omission)
                                  "not read"_L1, "secret, or not reported"_L1,
                                  "a support packet has one list for all nodes"_L1};
     return Reasons.at(std::size_t(omission.reason));
+}
+
+QString omissionDetail(const InventoryComparison::Omission &omission)
+{
+    return omission.file.gap(Phrases(Wording().language(), nullptr));
 }
 
 QString firstOf(const QStringList &items, qsizetype most)
@@ -85,7 +91,11 @@ QString omissionLine(const InventoryComparison::Omission &omission)
                              (*omission.kind >= InventoryComparison::Kind::Plugin ? "s of "_L1 : " of "_L1)));
     if (!omission.keys.isEmpty())
         what += u": "_s + firstOf(omission.keys, 2);
-    return wrapped(u"%1 (%2)"_s.arg(what, omissionReason(omission)), u"  "_s);
+    const QString detail = omissionDetail(omission);
+    if (omission.file.isRead)
+        return wrapped(u"some %1 (%2)"_s.arg(what, detail), u"  "_s);
+    return wrapped(u"%1 (%2)"_s.arg(what, omissionReason(omission)), u"  "_s) +
+           (detail.isEmpty() ? QString() : wrapped(detail, u"    "_s));
 }
 
 } // namespace
@@ -111,12 +121,15 @@ QJsonObject comparisonJson(const InventoryComparison &comparison)
         differences.append(entry);
     }
     QJsonArray omissions;
-    for (const InventoryComparison::Omission &omission : comparison.omissions)
-        omissions.append(
-            QJsonObject{{u"kind"_s, omission.kind ? QJsonValue(comparedKindName(*omission.kind)) : QJsonValue()},
-                        {u"nodes"_s, QJsonArray::fromStringList(omission.nodes)},
-                        {u"keys"_s, QJsonArray::fromStringList(omission.keys)},
-                        {u"reason"_s, omissionReason(omission)}});
+    for (const InventoryComparison::Omission &omission : comparison.omissions) {
+        QJsonObject entry{{u"kind"_s, omission.kind ? QJsonValue(comparedKindName(*omission.kind)) : QJsonValue()},
+                          {u"nodes"_s, QJsonArray::fromStringList(omission.nodes)},
+                          {u"keys"_s, QJsonArray::fromStringList(omission.keys)},
+                          {u"reason"_s, omissionReason(omission)}};
+        if (const QString detail = omissionDetail(omission); !detail.isEmpty())
+            entry.insert(u"detail"_s, detail);
+        omissions.append(entry);
+    }
     return {{u"schema"_s, 1},
             {u"compared"_s, QJsonArray::fromStringList(comparison.compared)},
             {u"differences"_s, differences},

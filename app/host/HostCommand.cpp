@@ -154,6 +154,26 @@ void addOwnServices(CommandList &list, const ProductProfile &profile)
         list.addLog(part, part + u".log"_s, u"newest part of the log of "_s + part,
                     u"{sudo}tail -c %1 "_s + profile.host.logFolder + u'/' + log);
     }
+    for (const QString &name : profile.host.bundleLogs.keys()) {
+        const QString path = profile.host.logFolder + u'/' + profile.host.bundleLogs[name].toString();
+        const QString newest =
+            uR"(f=$({sudo}find %1/ -maxdepth 1 -name '%2' | sort | tail -n 1) && [ -n "$f" ] && )"_s.arg(
+                path.section(u'/', 0, -2), path.section(u'/', -1));
+        HostCommand &command =
+            list.addLog(name, name + u".log"_s, u"newest part of the log of "_s + name,
+                        path.contains(u'*') ? newest + uR"({sudo}tail -c %1 "$f")"_s : u"{sudo}tail -c %1 "_s + path);
+        command.isOptional = command.isAddition = true;
+    }
+}
+
+void addSettingsFile(CommandList &list, const QString &path, const Operations &service)
+{
+    HostCommand &command = list.add(SettingsCommand, u"its settings, whose secrets are not kept"_s,
+                                    service.reading.value(u"tail"_s).arg(MostSettingsBytes).replace("{file}"_L1, path));
+    command.file = u"host/%1.json"_s.arg(path.section(u'/', -1));
+    command.shown.prepend(u"[automatic] "_s);
+    command.mostBytes = MostSettingsBytes;
+    command.isAddition = true;
 }
 
 std::vector<HostCommand> proxyInspection(const HostMachine &machine)
@@ -219,6 +239,13 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
             .isOptional = true;
     if (!host.status.isEmpty() && !isContainer)
         addOwnServices(list, profile);
+    if (!host.settings.isEmpty())
+        addSettingsFile(list, host.settings, service);
+    if (profile.hasSettingsAudit) {
+        HostCommand &command =
+            list.add(u"tcp-memory"_s, u"the kernel's memory for TCP"_s, u"sysctl -e net.ipv4.tcp_mem"_s);
+        command.isForAudit = command.isOptional = command.isAddition = true;
+    }
     return list.take();
 }
 

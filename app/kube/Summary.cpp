@@ -182,6 +182,17 @@ QString managerOf(const QJsonValue &object)
                : QString();
 }
 
+/// A query may hold a token, so only the switch that makes a check thorough is kept.
+QString probeTarget(const QJsonValue &probe)
+{
+    static const QRegularExpression Thorough(uR"([?&](all=1|get_server_status=true))"_s);
+    if (!probe[u"httpGet"].isObject())
+        return probe[u"tcpSocket"].isObject() ? u"tcp"_s : probe.isObject() ? u"other"_s : u"none"_s;
+    const QString path = probe[u"httpGet"][u"path"].toString(u"/"_s);
+    const QString query = Thorough.match(path).captured(1);
+    return shownText(path.section(u'?', 0, 0)) + (query.isEmpty() ? query : QString(u'?' + query));
+}
+
 void addWorkloads(QJsonObject &made, const QJsonArray &workloads, const KubernetesSettings &settings)
 {
     for (const QJsonValue each : workloads) {
@@ -214,6 +225,9 @@ void addWorkloads(QJsonObject &made, const QJsonArray &workloads, const Kubernet
     made.insert(u"image", container[u"image"]);
     made.insert(u"repository", repositoryOf(container[u"image"].toString()));
     made.insert(u"manager", managerOf(only));
+    if (container.isObject())
+        made.insert(u"probes", QJsonObject{{u"readiness"_s, probeTarget(container[u"readinessProbe"])},
+                                           {u"liveness"_s, probeTarget(container[u"livenessProbe"])}});
 }
 
 void addOperator(QJsonObject &made, const Objects &objects)

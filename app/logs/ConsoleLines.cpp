@@ -100,6 +100,12 @@ bool readConsoleLine(QByteArrayView &text, LogLine &line)
         line.level = LogLine::Level::Fatal;
         line.isFinal = true;
         text = text.sliced(7);
+    } else if (startsWithAny(text, "gitlab preinstall:")) {
+        line.form = LogLine::Form::Text;
+        line.level =
+            containsAny(text, "It is required to upgrade", "PostgreSQL is no longer supported", "backup failed!")
+                ? LogLine::Level::Error
+                : LogLine::Level::Info;
     } else if (isOfGoStack(text)) {
         line.form = LogLine::Form::Stack;
     } else if (beginsWithException(text)) {

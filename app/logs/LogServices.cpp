@@ -104,7 +104,7 @@ qsizetype productMarkedIn(QByteArrayView text)
 QString namingFolder(const QString &path)
 {
     static const QRegularExpression usual(
-        uR"(^(|\.+|logs?|old|archive|host|var|opt|srv|etc|tmp|config|volumes|app|repository|supervisor|patches|wso2\w+-[\d.]+|wso2(am|mi))$)"_s,
+        uR"(^(|\.+|logs?|old|archive|host|var|opt|srv|etc|tmp|conf|config|volumes|app|repository|supervisor|patches|wso2\w+-[\d.]+|wso2(am|mi))$)"_s,
         QRegularExpression::CaseInsensitiveOption);
     QStringList folders = path.left(path.indexOf("log/gitlab/"_L1)).split(u'/');
     folders.removeLast();

@@ -19,6 +19,7 @@ SELECT json_build_object(
     'max_connections', 'superuser_reserved_connections', 'reserved_connections', 'default_transaction_read_only',
     'random_page_cost', 'shared_buffers', 'effective_cache_size', 'work_mem', 'maintenance_work_mem',
     'autovacuum_max_workers', 'autovacuum_vacuum_cost_limit', 'max_worker_processes', 'max_parallel_workers',
+    'tcp_keepalives_idle', 'tcp_keepalives_interval', 'tcp_keepalives_count',
     'hot_standby_feedback', 'synchronous_standby_names', 'rds.rds_superuser_reserved_connections']) name),
   'walLimit', pg_size_bytes(current_setting('max_wal_size')),
   'readable', (SELECT json_agg(name) FROM unnest(ARRAY['db_lock', 'db_migrations', 'clusterdiscovery', 'batched_background_migrations']) name

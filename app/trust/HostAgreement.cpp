@@ -38,6 +38,10 @@ std::set<QString> optionalCommands(const ClusterFile &file)
         }
         for (const HostCommand &command : inspectionCommands(machine))
             shown.insert(command.shown);
+        for (const HostCommand &command : hostCommands(machine)) {
+            if (command.isAddition)
+                shown.insert(command.shown);
+        }
     }
     if (!file.extras->accessLog.isNamed()) {
         for (const HostCommand &command : accessLogCommands(file))

@@ -4,6 +4,7 @@
 
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/SharedWork.h"
+#include "health/state/FileSettings.h"
 #include "health/state/Judgement.h"
 #include "incidents/IncidentTracker.h"
 #include "watch/TimeSlice.h"
@@ -282,7 +283,8 @@ void SnapshotPublisher::tellInspection(const QString &target, const InspectionFa
                 tell(TargetId{int(i)}, QStringLiteral("inspection"), fact);
         }
         // Before every target has answered, the rules would find member lists that seem to differ.
-        if (m_options.isOneRound && (fact.topic != AccessTopic || !m_state->isFirstSweep))
+        if (m_options.isOneRound && fact.topic != SettingsTopic &&
+            (fact.topic != AccessTopic || !m_state->isFirstSweep))
             publish(stateAtOnce());
         else
             requestSnapshot();

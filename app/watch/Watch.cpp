@@ -63,11 +63,14 @@ bool Watch::hasProbe(TargetId target, const QString &id) const
 void Watch::probeNow(TargetId target)
 {
     d->probeNow(target);
+    if (!target.isValid())
+        d->settingsFiles().refresh();
 }
 
 void Watch::retryLogins()
 {
     d->retryLogins();
+    d->settingsFiles().readNow();
 }
 
 void Watch::rememberGoroutines(const QString &node, std::span<const GoroutineTracker::Remembered> values)

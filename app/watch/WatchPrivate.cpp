@@ -196,6 +196,7 @@ void Watch::Private::begin()
         });
         m_followUps.emplace(m_clock, m_options, m_targets, m_snapshots, *m_scheduler);
     }
+    m_settingsFiles.readNow();
     makeProbes();
     if (m_options.isOneRound) {
         m_followUps->askFirstRound(true);
@@ -374,7 +375,7 @@ QStringList Watch::Private::problems() const
         m_remarks = remarks(*asked);
         m_remarksOf = asked;
     }
-    lines += m_remarks;
+    lines += m_remarks + m_settingsFiles.problems();
     return lines;
 }
 
@@ -404,7 +405,7 @@ void Watch::Private::maybeFinish()
     m_snapshots.builder().evaluate(m_clock.now(), m_clock.utc(), false);
     takeRechecks();
     askWanted(true); // the rules may have found something to ask for
-    if (m_scheduler->isIdle())
+    if (m_scheduler->isIdle() && !m_settingsFiles.isBusy())
         finish();
 }
 

@@ -13,6 +13,7 @@
 #include "watch/FollowUpProbes.h"
 #include "watch/PodFollower.h"
 #include "watch/Watch.h"
+#include "watch/inspection/SettingsInspector.h"
 
 namespace rollcall {
 
@@ -61,6 +62,7 @@ public:
     std::vector<Agreement> awaitedAgreements() const;
     std::vector<ShownAnswer> lastAnswers(TargetId target) const;
     std::vector<Milliseconds> takeLateness();
+    SettingsInspector &settingsFiles() { return m_settingsFiles; }
     PrometheusSource &prometheus() { return m_prometheus; }
     // For a bundle.
     bool hasBegun() const { return m_phase == Phase::Asking || m_phase == Phase::Finished; }
@@ -134,6 +136,8 @@ private:
     std::unique_ptr<Scheduler> m_scheduler;
     std::optional<FollowUpProbes> m_followUps; ///< made with the scheduler
     CanaryRunner m_canary;
+    SettingsInspector m_settingsFiles{m_owner, m_clock, m_options, std::bind_front(&Private::tellInspection, this),
+                                      [this] { m_inbox.wake(); }};
     PrometheusSource m_prometheus{m_clock, m_http};
     AnswerInbox m_inbox;
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/NodeComparison.h"
 
+#include "health/state/FileSettings.h"
 #include "support/NodeConfigs.h"
 #include "support/PrintTo.h"
 #include "ui/models/NodeFigures.h"
@@ -32,6 +33,22 @@ protected:
     FakeClock clock;
     ClusterFixture fixture = withOddMailServer({u"production"_s, 3, clock});
 };
+
+TEST_F(NodeComparisonTest, SettingsFilesAreComparedWithinARole)
+{
+    for (int node = 0; node < 3; ++node) {
+        TargetState &target = fixture.target(node);
+        target.settings.product = u"gitlab"_s;
+        target.settings.role = node == 2 ? u"gitaly"_s : QString();
+        target.facts.config = {};
+        const FileSettings file{u"gitlab.rb"_s, true, {{u"a.b"_s, node}, {u"puma.listen"_s, node}}, {}, {7}};
+        target.facts.inspected.insert(SettingsTopic, file.toJson());
+    }
+    const CompareSheet sheet = NodeComparison::of(*fixture.state(), u"gitlab"_s);
+    EXPECT_EQ(rowIn(sheet.settings, {}), "a.b|!0|!1|differs");
+    EXPECT_EQ(rowIn(sheet.expected, {}), "puma.listen|0|1|differs");
+    EXPECT_EQ(sheet.gaps.filter(u"not understood: 7").size(), 1);
+}
 
 TEST_F(NodeComparisonTest, DifferencesComeFirstAndOwnAddressesAreNone)
 {

@@ -154,15 +154,18 @@ bool ComparePage::listProducts()
     QStringList products;
     if (const ClusterStatePtr state = m_cluster.state()) {
         for (const TargetStatePtr &target : state->targets) {
-            if (target->settings.isNode() && !products.contains(target->settings.product))
-                products << target->settings.product;
+            if (target->settings.isNode() && !products.contains(NodeValues::groupOf(target->settings)))
+                products << NodeValues::groupOf(target->settings);
         }
     }
     if (std::exchange(m_products, products) == products)
         return false;
     m_product->clear();
-    for (const QString &product : std::as_const(products))
-        m_product->addItem(words::product(product), product);
+    for (const QString &product : std::as_const(products)) {
+        const QString name = words::product(product.section(u'/', 0, 0));
+        const QString role = product.section(u'/', 1);
+        m_product->addItem(role.isEmpty() ? name : u"%1 · %2"_s.arg(name, words::role(role)), product);
+    }
     return true;
 }
 
@@ -185,7 +188,8 @@ void ComparePage::showMismatch(TargetId target)
     if (!target.isValid() && !mismatch->targets.empty())
         target = mismatch->targets.front();
     if (target.index() < state->targets.size())
-        m_product->setCurrentIndex(std::max(0, m_product->findData(state->target(target).settings.product)));
+        m_product->setCurrentIndex(
+            std::max(0, m_product->findData(NodeValues::groupOf(state->target(target).settings))));
     m_mode->setCurrentIndex(static_cast<int>(Mode::Nodes));
     m_scope->setCurrentIndex(0);
     m_filter->clear();

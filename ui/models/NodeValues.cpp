@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/NodeValues.h"
 #include "cluster/ProductProfile.h"
-#include "health/ConfigDifference.h"
+
 #include "health/wording/Wording.h"
 #include "watch/compare/ComparedSetting.h"
 #include <QHash>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -22,17 +23,19 @@ class NodeValueReader
     Q_DECLARE_TR_FUNCTIONS(NodeValueReader)
 
 public:
-    NodeValueReader(const ClusterState &state, const QString &product)
-        : m_nodes(inventoryOf(state).nodes), m_hasConfig(profileOf(product).hasClientConfig)
+    NodeValueReader(const ClusterState &state, const QString &group)
+        : m_hasConfig(profileOf(group.section(u'/', 0, 0)).hasClientConfig)
     {
-        std::erase_if(m_nodes, [&product](const NodeInventory &node) { return node.product != product; });
+        const ClusterInventory all = inventoryOf(state);
+        const auto isInGroup = [&](TargetId id) { return NodeValues::groupOf(state.target(id).settings) == group; };
         for (const TargetStatePtr &target : state.targets) {
-            if (target->settings.isNode() && target->settings.product == product)
+            if (target->settings.isNode() && isInGroup(target->id)) {
                 m_result.nodes.push_back(target.get());
+                m_nodes.push_back(all.nodes[target->id.index()]);
+            }
         }
         for (const Finding &finding : state.findings) {
-            if (isMismatch(finding) &&
-                (finding.targets.empty() || state.target(finding.targets.front()).settings.product == product))
+            if (isMismatch(finding) && (finding.targets.empty() || std::ranges::any_of(finding.targets, isInGroup)))
                 m_mismatches.push_back(&finding);
         }
     }
@@ -84,11 +87,23 @@ private:
             m_result.gaps << CompareWords::gap({kind, reason, names, {}});
     }
 
+    void noteFiles()
+    {
+        ClusterInventory peers;
+        peers.nodes = m_nodes;
+        for (const InventoryComparison::Omission &omission : compareNodes(peers).omissions) {
+            if (!omission.file.file.isEmpty())
+                m_result.gaps << CompareWords::gap(omission);
+        }
+    }
+
     void noteUnread()
     {
         note(Kind::Version, Reason::NothingKnown, [this](std::size_t node) { return !isLive(node); });
         note(Kind::Version, Reason::Unread,
              [this](std::size_t node) { return isLive(node) && m_nodes[node].version.isEmpty(); });
+        if (!m_nodes.empty() && !m_nodes.front().file.file.isEmpty())
+            return noteFiles();
         if (!m_hasConfig) {
             m_result.gaps << tr("This product reports few of its settings, or none.");
             return;
@@ -157,6 +172,8 @@ private:
         QByteArray print = node.config ? node.config->digests.value(key) : QByteArray();
         if (print.isEmpty() && node.config && comparedSetting(node, key, PrivateTexts::None, m_redaction))
             print = "unset";
+        if (const std::optional<QJsonValue> value = node.file.value(key))
+            print = QJsonDocument(QJsonArray{*value}).toJson();
         if (const auto reported = node.reported.find(key); reported != node.reported.end())
             print.append('=').append(reported->toUtf8());
         return print;
@@ -202,16 +219,9 @@ private:
 
     void addSettings()
     {
-        std::set<QString> keys;
-        std::vector<NodeConfig> configs;
-        for (const NodeInventory &node : m_nodes) {
-            keys.insert(node.reported.keyBegin(), node.reported.keyEnd());
-            if (!node.config)
-                continue;
-            keys.insert(node.config->digests.keyBegin(), node.config->digests.keyEnd());
-            configs.push_back({&*node.config, node.addresses});
-        }
-        const QStringList own = compareNodeConfigs(configs).own;
+        std::vector<const NodeInventory *> nodes(m_nodes.size());
+        std::ranges::transform(m_nodes, nodes.begin(), [](const NodeInventory &node) { return &node; });
+        const auto [keys, own] = SettingKeys::of(nodes);
         for (const QString &key : keys) {
             Line line = settingLine(key);
             if (own.contains(key)) {
@@ -272,9 +282,14 @@ private:
 
 } // namespace
 
-NodeValues NodeValues::of(const ClusterState &state, const QString &product)
+QString NodeValues::groupOf(const TargetSettings &node)
 {
-    return NodeValueReader(state, product).read();
+    return node.role.isEmpty() ? node.product : QString(node.product + u'/' + node.role);
+}
+
+NodeValues NodeValues::of(const ClusterState &state, const QString &group)
+{
+    return NodeValueReader(state, group).read();
 }
 
 bool isMismatch(const Finding &finding)

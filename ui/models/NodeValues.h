@@ -7,7 +7,7 @@
 
 namespace rollcall {
 
-/// The settings and software of the nodes of one product, side by side. Holds no secret.
+/// The settings and software of the nodes of one product and role, side by side. Holds no secret.
 struct NodeValues
 {
     struct Value
@@ -33,8 +33,10 @@ struct NodeValues
     std::vector<Line> lines;
     QStringList gaps;
 
+    /// `PRODUCT` or `PRODUCT/ROLE`.
+    static QString groupOf(const TargetSettings &node);
     /// Points into `state`.
-    static NodeValues of(const ClusterState &state, const QString &product);
+    static NodeValues of(const ClusterState &state, const QString &group);
 };
 
 /// Whether the finding says that nodes differ in something that NodeValues has.

@@ -343,7 +343,7 @@ private:
         if (isGuided && cause.code == Code::VersionMismatch)
             offerUpgrade();
         else if (isGuided && isSettingsMismatch(cause.code) && cause.evidence[u"majority"].isString() &&
-                 !cause.targets.empty())
+                 !cause.evidence.contains(u"file") && !cause.targets.empty())
             offerOnNode(u"config-repair"_s, ProblemSheet::tr("Repair %1…"), ProblemSheet::tr("Repair…"));
         else if (advisesRestart())
             offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));

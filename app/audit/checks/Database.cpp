@@ -143,6 +143,9 @@ public:
                                                 {u"maintenance_work_mem"_s, u"1GB"_s},
                                                 {u"autovacuum_max_workers"_s, u"4"_s},
                                                 {u"autovacuum_vacuum_cost_limit"_s, u"500"_s},
+                                                {u"tcp_keepalives_idle"_s, u"5"_s},
+                                                {u"tcp_keepalives_interval"_s, u"1"_s},
+                                                {u"tcp_keepalives_count"_s, u"5"_s},
                                                 {u"max_worker_processes"_s, u"12"_s},
                                                 {u"max_parallel_workers"_s, u"12"_s}};
         QStringList hints;

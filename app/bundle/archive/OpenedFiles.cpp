@@ -8,6 +8,7 @@
 #include "bundle/archive/ZipArchive.h"
 #include "bundle/findings/BundleLayout.h"
 #include "bundle/findings/LooseFiles.h"
+#include "bundle/settings/SettingsFile.h"
 #include "platform/NamedFile.h"
 #include "platform/Streams.h"
 
@@ -48,7 +49,13 @@ bool isStandardInput(const QString &path)
 LooseKind kindOnDisk(const QString &path)
 {
     const auto device = QFileInfo(path).isFile() ? fileOnDisk(path, path).open() : Error();
-    return device ? looseKindOf(*device.value()) : LooseKind::Other;
+    if (!device)
+        return LooseKind::Other;
+    const LooseKind kind = looseKindOf(*device.value());
+    return SavedSettings::mayBe(path, kind) && device.value()->reset() &&
+                   SavedSettings::recognise(path, *device.value(), true).format
+               ? LooseKind::Configuration
+               : kind;
 }
 
 QString unpackedName(QString path)

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HostCollector.h"
 
+#include "bundle/settings/SettingsFile.h"
 #include "logs/LogWindow.h"
+#include <QJsonDocument>
 
 namespace rollcall {
 
@@ -43,6 +45,7 @@ struct HostCollector::Machine
     std::unique_ptr<Staging::Writer> writer; ///< of the command that runs; null before its first output
     std::optional<LogWindow> window;         ///< in front of the writer, if that is a log
     qint64 commandBytes = 0;
+    QByteArray settings; ///< with its secrets, so it is never staged
     std::vector<HostCommand> unwanted;
     BundleItem item;
 };
@@ -123,6 +126,10 @@ BundleFile HostCollector::describe(const Machine &machine, const HostCommand &co
 
 void HostCollector::take(Machine &machine, const HostCommand &command, const QByteArray &chunk)
 {
+    if (command.name == SettingsCommand) {
+        machine.settings += chunk;
+        return;
+    }
     if (!machine.writer) {
         machine.writer = m_staging->create(describe(machine, command));
         if (isLog(command))
@@ -140,7 +147,10 @@ void HostCollector::take(Machine &machine, const HostCommand &command, const QBy
 
 void HostCollector::end(Machine &machine, const HostCommand &command, const HostOutcome &outcome)
 {
-    if (command.isOptional && !machine.writer)
+    if (command.name == SettingsCommand)
+        return endSettings(machine, command, outcome);
+    if (command.isOptional && !machine.writer &&
+        !(command.isAddition && outcome.status == HostOutcome::Status::Refused))
         return;
     QString reason = outcome.reason;
     if (!outcome.byHand.isEmpty())
@@ -171,6 +181,19 @@ void HostCollector::end(Machine &machine, const HostCommand &command, const Host
     }
     if (status != Status::Ok && machine.item.reason.isEmpty())
         machine.item.reason = outcome.reason;
+}
+
+void HostCollector::endSettings(Machine &machine, const HostCommand &command, const HostOutcome &outcome)
+{
+    FileSettings settings =
+        readHostSettings(machine.machine, outcome, std::exchange(machine.settings, {}), m_staging->redaction());
+    for (QJsonValueRef value : settings.values) { // under these keys, a host name would not be recognised
+        if (value.isString() && m_staging->pseudonyms())
+            value = QString::fromUtf8(m_staging->redaction().mark(value.toString().toUtf8()));
+    }
+    m_staging->add(describe(machine, command), QJsonDocument(settings.toJson()).toJson());
+    if (!settings.isRead && outcome.status != HostOutcome::Status::Missing)
+        m_gaps.push_back({machine.item.node, settings.file % u": "_s % settings.reason});
 }
 
 void HostCollector::cancel(const QString &)

@@ -31,6 +31,7 @@ private:
 
     void take(Machine &machine, const HostCommand &command, const QByteArray &chunk);
     void end(Machine &machine, const HostCommand &command, const HostOutcome &outcome);
+    void endSettings(Machine &machine, const HostCommand &command, const HostOutcome &outcome);
     BundleFile describe(const Machine &machine, const HostCommand &command) const;
 
     HostAccess &m_access;

@@ -8,6 +8,9 @@
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/findings/BundleDumps.h"
 #include "bundle/findings/FlatYaml.h"
+#include "bundle/settings/SettingsFile.h"
+
+#include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 #include "logs/LogIndexer.h"
 #include "logs/LogTime.h"
@@ -174,6 +177,8 @@ private:
             m_facts.hosts.addProxy(QString::fromUtf8(contentOf(m_content, file.path)));
         takeOfPacket(file.path);
         const LooseKind kind = kindOfFile(m_content, *m_layout, file);
+        if (m_layout->isBundle() ? takeStoredSettings(file) : takeSavedSettings(file, kind))
+            return;
         const bool isDump = kind == LooseKind::Dump;
         const bool isConfiguration = kind == LooseKind::Configuration || BundleLayout::isNamedLikeConfiguration(name);
         QString owner = isConfiguration ? m_layout->ownerOfConfiguration(file) : m_layout->ownerOf(file);
@@ -209,6 +214,71 @@ private:
         } else if (name == "metrics.txt"_L1) {
             readMetrics(file.path, nodeOf(owner));
         }
+    }
+
+    bool takeStoredSettings(const BundleFile &file)
+    {
+        const QString owner = m_layout->ownerOf(file);
+        if (!file.path.endsWith(u".json") || !SettingsFormat::named(file.path.chopped(5)) || owner.isEmpty() ||
+            m_facts.nodes.size() >= MostNodes)
+            return false;
+        keepSettings(file, owner, FileSettings::fromJson(jsonOf(file.path).toObject()));
+        return true;
+    }
+
+    bool takeSavedSettings(const BundleFile &file, LooseKind kind)
+    {
+        if (m_layout->isPacket() || !SavedSettings::mayBe(file.path, kind) || m_facts.nodes.size() >= MostNodes)
+            return false;
+        const auto device = m_content.open(file.path);
+        const SavedSettings saved =
+            device ? SavedSettings::recognise(file.path, *device.value(), !m_layout->hasLogs()) : SavedSettings();
+        if (!saved.format)
+            return false;
+        m_facts.notLogs.insert(file.path);
+        QString owner = m_layout->ownerOfSettings(file, !saved.version.isEmpty());
+        if (owner.isEmpty()) {
+            m_facts.skipped.append(file.path + u": a copy or a template"_s);
+            return true;
+        }
+        if (!saved.version.isEmpty()) {
+            nodeOf(owner).version = saved.version;
+            m_facts.notes.append(u"%1 shows version %2; its metrics were not judged"_s.arg(file.path, saved.version));
+        } else if (const FileSettings read =
+                       readSettingsFile(*saved.format, contentOf(m_content, file.path), m_redaction);
+                   read.isRead) {
+            owner = nodeOf(owner).file.isRead ? file.path : owner;
+            keepSettings(file, owner, read);
+            m_facts.notes.append(u"settings read from %1: %2"_s.arg(file.path, QString::number(read.values.size())));
+        } else {
+            m_facts.unread.append(file.path + u": "_s + read.reason);
+            return true;
+        }
+        nodeOf(owner).product = saved.format->product;
+        return true;
+    }
+
+    void keepSettings(const BundleFile &file, const QString &owner, const FileSettings &settings)
+    {
+        nodeOf(owner).file = settings;
+        m_kept += file.size + 500 * settings.values.size();
+        if (const QString gap = settings.gap(Phrases(Wording().language(), nullptr)); !gap.isEmpty())
+            m_facts.notes.append(owner + u": "_s + gap);
+    }
+
+    /// Loose files name their own roles. If no two are alike, they were given in order to be compared anyway.
+    void findRoles()
+    {
+        QStringList roles;
+        for (NodeFacts &node : m_facts.nodes) {
+            node.role = node.file.role();
+            if (node.file.isRead)
+                roles.append(node.role);
+        }
+        if (!m_layout->isBundle() && roles.removeDuplicates() > 0)
+            return;
+        for (NodeFacts &node : m_facts.nodes)
+            node.role = m_facts.file.settings(m_facts.idOf(node)).role;
     }
 
     void readSettings(const BundleFile &file, const QString &owner)
@@ -380,6 +450,8 @@ private:
             if (m_facts.report.isEmpty() && facts.settings.isEmpty() && facts.diagnostics.isEmpty() &&
                 (facts.dumps.empty() || facts.dumps.back().isJava))
                 node.product = m_facts.logs->products.value(m_facts.logs->nodes.indexOf(facts.name));
+            if (!facts.product.isEmpty() && !m_facts.logs->nodes.contains(facts.name))
+                node.product = facts.product;
             node.url = m_urls.value(facts.name);
             if (node.url.host().isEmpty()) {
                 node.url.setScheme(u"http"_s);
@@ -389,6 +461,7 @@ private:
             m_facts.file.nodes.push_back(node);
         }
         useClusterFile();
+        findRoles();
     }
 
     /// The cluster file knows how the nodes are installed, so that the commands fit. Identities may be hidden in it.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/BundleLayout.h"
 
+#include "health/state/FileSettings.h"
 #include "logs/LogIndexer.h"
 
 #include <QRegularExpression>
@@ -24,7 +25,7 @@ BundleLayout::BundleLayout(const std::vector<BundleFile> &files, QMap<QString, Q
             m_marked.insert(folder);
         if (name == "wso2carbon.log"_L1 || name.endsWith("_json.log"_L1) || name == "current"_L1)
             m_installations.insert(folder);
-        if (isNamedLikeConfiguration(name))
+        if (isNamedLikeConfiguration(name) || SettingsFormat::named(name))
             m_configured.insert(folder);
         if (isNamedLikeLog(name))
             m_withLogs.insert(folder);
@@ -84,6 +85,20 @@ QString BundleLayout::ownerOfConfiguration(const BundleFile &file) const
         (!owner.isEmpty() && !isCopy) || m_isBundle || (m_isPacket && !m_withLogs.empty()))
         return owner;
     return isUsual && (!folder.isEmpty() || !m_withLogs.empty()) ? folder : QString(file.path).remove(subject);
+}
+
+QString BundleLayout::ownerOfSettings(const BundleFile &file, bool isScrape) const
+{
+    static const QRegularExpression subject(
+        uR"(([-_./](gitlab|deployment|metrics))?\.(rb|toml|txt|prom)$|^(gitlab\.rb|deployment\.toml)[-_.](?!txt))"_s);
+    const QString folder = namingFolder(file.path);
+    const bool isUsual =
+        SettingsFormat::named(file.path) || file.path.section(u'/', -1).section(u'.', 0, 0) == u"metrics";
+    if (!isUsual && !isScrape && !m_configured.empty() && (hasLogs() || m_configured.size() > 1))
+        return {};
+    if (isUsual && !folder.isEmpty())
+        return folder;
+    return isUsual && !m_withLogs.empty() ? QString(LogIndexer::Unnamed) : QString(file.path).remove(subject);
 }
 
 bool BundleLayout::isNamedLikeConfiguration(const QString &path)

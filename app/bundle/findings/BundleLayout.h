@@ -19,6 +19,7 @@ public:
     /// Made by this program.
     bool isBundle() const { return m_isBundle; }
     bool isPacket() const { return m_isPacket; }
+    bool hasLogs() const { return !m_withLogs.empty(); }
     bool isOfInnerPacket(const BundleFile &file) const;
     /// Empty if none. LogIndexer::Unnamed if nothing names it.
     QString ownerOf(const BundleFile &file) const;
@@ -28,6 +29,8 @@ public:
     QString ownerOfDump(const BundleFile &file) const;
     /// The same for a configuration. Empty for a copy beside the one in use.
     QString ownerOfConfiguration(const BundleFile &file) const;
+    /// The same for loose SavedSettings.
+    QString ownerOfSettings(const BundleFile &file, bool isScrape) const;
     static bool isNamedLikeConfiguration(const QString &path);
     static bool isNamedLikeLog(const QString &path);
 

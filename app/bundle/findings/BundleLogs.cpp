@@ -21,7 +21,7 @@ bool looksLikeLog(const BundleContent &content, const QString &path)
     const QByteArray start = device ? device.value()->read(PackedBlocks::UsualSize) : QByteArray();
     bool isLog = false;
     LogSplitter splitter(QDateTime::currentMSecsSinceEpoch(), [&isLog](QByteArrayView, const LogLine &line, quint32) {
-        isLog = isLog || line.level == LogLine::Level::Fatal ||
+        isLog = isLog || line.level == LogLine::Level::Fatal || line.message.startsWith("gitlab preinstall:") ||
                 (line.at != 0 &&
                  (line.status != 0 || line.level != LogLine::Level::Unknown || line.form != LogLine::Form::Text));
     });

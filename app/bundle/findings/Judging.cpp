@@ -140,6 +140,8 @@ public:
             m_result.state = State::Unknown;
         m_result.atEnd = StateAtEnd::of(m_result, m_logged);
         m_result.notes = m_coverage.notes();
+        for (const QString &note : m_facts.notes)
+            m_result.notes.append(Wording::plain(note, 600));
         m_result.notUnderstood = m_coverage.notUnderstood();
         return std::move(m_result);
     }

@@ -30,6 +30,7 @@ public:
             compare(Code::VersionMismatch, u"versions"_s, [](const NodeFacts &node) { return node.version; });
             compare(Code::SchemaMismatch, u"versions"_s, [](const NodeFacts &node) { return node.schema; });
             compareSettings();
+            compareFiles();
             judgeJobs();
         }
         judgeComponents();
@@ -137,6 +138,24 @@ private:
         };
         compare(Code::ConfigMismatch, u"hashes"_s, combination,
                 {{u"keys"_s, QJsonArray::fromStringList(keys.mid(0, 100))}, {u"maskedOnly"_s, false}});
+    }
+
+    void compareFiles()
+    {
+        std::map<std::pair<QString, QString>, std::vector<FileSettings>> peers; // each with a place for every node
+        for (const NodeFacts &node : m_facts.nodes) {
+            if (node.file.isRead)
+                peers.try_emplace({node.file.file, node.role}, m_facts.nodes.size())
+                    .first->second[m_facts.idOf(node).index()] = node.file;
+        }
+        for (const auto &[kind, files] : peers) {
+            const FileDifference difference = FileDifference::between(files);
+            const auto variant = [&](const NodeFacts &node) { return difference.variants[m_facts.idOf(node).value]; };
+            if (compare(
+                    Code::ConfigMismatch, u"hashes"_s, variant,
+                    {{u"keys"_s, QJsonArray::fromStringList(difference.keys.mid(0, 100))}, {u"file"_s, kind.first}}))
+                m_judged.back().finding.severity = Severity::Warning;
+        }
     }
 
     /// What a vendor's diagnostics say about the parts of a node.

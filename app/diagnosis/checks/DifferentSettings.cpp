@@ -4,6 +4,7 @@
 
 #include "base/MattermostSettings.h"
 #include "health/ConfigDifference.h"
+#include "health/state/FileSettings.h"
 #include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
 #include "redaction/SettingValues.h"
@@ -31,7 +32,8 @@ std::vector<const TargetState *> comparedNodes(const ClusterState &state, const 
     std::vector<const TargetState *> nodes;
     for (const TargetStatePtr &target : state.targets) {
         const auto &config = target->facts.config;
-        if (config && config->isCurrent && names.contains(target->settings.name))
+        if (((config && config->isCurrent) || FileSettings::of(target->facts).isRead) &&
+            names.contains(target->settings.name))
             nodes.push_back(target.get());
     }
     return nodes;
@@ -51,6 +53,15 @@ std::vector<DifferentSetting::Side> sidesOf(const QString &key, const std::vecto
         return {};
     std::map<std::optional<QString>, std::vector<TargetId>> byValue;
     for (const TargetState *node : nodes) {
+        if (const FileSettings file = FileSettings::of(node->facts); file.isRead) {
+            const std::optional<QJsonValue> set = file.value(key);
+            const QString text = Wording::plain(set.value_or(QJsonValue()).toVariant().toString(), 200);
+            if (text.startsWith(u'«'))
+                return {};
+            if (set)
+                byValue[set->isNull() ? std::nullopt : std::optional(text)].push_back(node->id);
+            continue;
+        }
         const ConfigFact &config = node->facts.config->value;
         const auto value = config.values.find(key);
         if (value == config.values.end()) {

@@ -96,9 +96,11 @@ void checkSettings(Examination &exam)
         return;
     Finding first = exam.problem.cause();
     first.evidence.insert(u"keys"_s, QJsonArray::fromStringList(differingKeys(first).mid(0, MostSettings)));
+    // At the start of a sentence, a file's key would get a capital letter.
+    const char *text = first.evidence.contains(u"file") ? QT_TRANSLATE_NOOP("Wording", "setting {clause}: {why}")
+                                                        : QT_TRANSLATE_NOOP("Wording", "{clause}: {why}");
     for (const DifferentSetting &setting : differentSettings(exam.state, first))
-        exam.found(QT_TRANSLATE_NOOP("Wording", "{clause}: {why}"),
-                   {{"clause", setting.key}, {"why", exam.wording.values(*exam.state.file, setting)}});
+        exam.found(text, {{"clause", setting.key}, {"why", exam.wording.values(*exam.state.file, setting)}});
 }
 
 void checkRequests(Examination &exam)

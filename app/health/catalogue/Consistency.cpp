@@ -329,8 +329,20 @@ public:
                     "sure, restart the nodes one after the other: the hashes are then equal."),
          serviceCommand::Restart, Where::Node},
     };
+    static constexpr StepText otherGitLabRb[] = {
+        {QT_TR_NOOP("Choose the right value of each differing setting, and set it on all nodes of this role. If the "
+                    "nodes have different jobs, give each its role in the cluster file.")},
+        {QT_TR_NOOP("Apply gitlab.rb on each node where you changed it, one at a time. This may restart its services."),
+         "sudo gitlab-ctl reconfigure", Where::Node},
+    };
+    static constexpr StepText otherToml[] = {
+        otherGitLabRb[0],
+        {QT_TR_NOOP("Restart each node where you changed deployment.toml, one at a time.")},
+    };
     static Steps configAdvice(const AdviceContext &s)
     {
+        if (s.has(u"file"))
+            return s.word(u"file").endsWith(u".rb") ? Steps(otherGitLabRb) : otherToml;
         if (s.has(u"mayBeFromStart"))
             return otherHash;
         if (s.evidence().value("maskedOnly"_L1).toBool())

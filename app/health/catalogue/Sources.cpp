@@ -4,6 +4,7 @@
 #include "cluster/RuleSettings.h"
 #include "health/catalogue/Entry.h"
 #include "health/state/Databases.h"
+#include "health/state/FileSettings.h"
 
 using namespace Qt::StringLiterals;
 
@@ -121,7 +122,7 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case ShownIn::Version:
         return sourceIf(current(facts.identity), "version");
     case ShownIn::Hashes:
-        return sourceIf(listsOthers, "members");
+        return sourceIf(listsOthers, "members") + sourceIf(FileSettings::of(facts).isRead, "settings");
     case ShownIn::Schema:
         return sourceIf(listsOthers || current(facts.schema), "schema");
     case ShownIn::Plugins:

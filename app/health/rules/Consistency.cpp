@@ -3,6 +3,7 @@
 #include "cluster/Roles.h"
 #include "health/ConfigDifference.h"
 #include "health/rules/Rules.h"
+#include "health/state/FileSettings.h"
 
 #include <QVersionNumber>
 #include <algorithm>
@@ -283,6 +284,32 @@ static void ruleConfig(const RuleInput &input, Findings &findings)
     }
 }
 
+/// Only a warning, because a file may not be in force yet.
+static void ruleSettingsFiles(const RuleInput &input, Findings &findings)
+{
+    const auto hasFile = [&input](TargetId id) { return input.target(id).facts->inspected.contains(SettingsTopic); };
+    for (const auto &peers : input.peers) {
+        QList<TargetId> nodes;
+        std::vector<FileSettings> files;
+        for (const TargetId id : peers) {
+            if (hasFile(id)) {
+                nodes.append(id);
+                files.push_back(FileSettings::of(*input.target(id).facts));
+            }
+        }
+        const FileDifference difference = FileDifference::between(files);
+        if (difference.keys.isEmpty())
+            continue;
+        const Grouping grouping =
+            groupBy(input, peers, [&](const TargetInput &t) { return difference.variants.value(nodes.indexOf(t.id)); });
+        QJsonObject evidence = grouping.evidence(input, u"hashes"_s);
+        addDifference({difference.keys.mid(0, 100), {}}, {}, evidence);
+        evidence.insert(u"file"_s, files.front().file);
+        const TargetSettings &first = *input.target(peers.front()).settings;
+        findings.add(Severity::Warning, Code::ConfigMismatch, grouping.named, evidence, first.product + first.role);
+    }
+}
+
 static void ruleClientConfig(const RuleInput &input, Findings &findings)
 {
     for (const auto &peers : input.peers) {
@@ -393,7 +420,8 @@ static void ruleSettings(const RuleInput &input, Findings &findings)
 
 std::span<const Rule> consistencyRules()
 {
-    static constexpr Rule rules[] = {ruleVersion, ruleConfig, ruleClientConfig, ruleSchema, ruleSettings};
+    static constexpr Rule rules[] = {ruleVersion,      ruleConfig, ruleSettingsFiles,
+                                     ruleClientConfig, ruleSchema, ruleSettings};
     return rules;
 }
 

@@ -66,6 +66,8 @@ WorkloadFact readWorkload(const QByteArray &json)
                           .isRolling = jobs[u"rolling"].toBool()};
     for (const QJsonValue other : summary[u"others"].toArray())
         fact.otherWorkloads.append(text(other));
+    for (const QString &probe : summary[u"probes"].toObject().keys())
+        fact.probes.insert(probe, text(summary[u"probes"][probe]));
     return fact;
 }
 

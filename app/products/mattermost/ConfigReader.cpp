@@ -157,6 +157,12 @@ Reading readConfig(const QByteArray &body)
             return Reading::malformed(u"more than %1 settings"_s.arg(MostValues));
     }
     config.unreadable.sort();
+    // For the audit. Without digests, they are not compared.
+    if (const QJsonValue cluster = root[ExcludedSection]; cluster[u"UseIPAddress"] == false) {
+        config.values.insert(u"ClusterSettings.UseIPAddress"_s, u"false"_s);
+        config.values.insert(u"ClusterSettings.OverrideHostname"_s,
+                             shown(cluster[u"OverrideHostname"]).value_or(QString()));
+    }
 
     SettingsFact settings;
     for (const QLatin1StringView path : EqualSettings) {

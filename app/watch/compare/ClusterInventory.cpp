@@ -6,6 +6,8 @@
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/findings/BundleFacts.h"
 #include "bundle/findings/LooseFiles.h"
+#include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "products/mattermost/Mattermost.h"
 #include <QJsonDocument>
 #include <set>
@@ -45,6 +47,10 @@ NodeInventory inventoryOfNode(const TargetState &target)
     node.name = target.settings.name;
     node.product = target.settings.product;
     node.hostname = target.hostname.value_or(QString());
+    node.role = target.settings.role;
+    node.file = FileSettings::of(target.facts);
+    if (!nodeRole(target.settings).isWatchedOnly)
+        node.file.file = profileOf(node.product).host.settings.section(u'/', -1);
     if (!target.facts.reachability.isLive())
         return node;
     node.addresses = {target.settings.url.host(), target.facts.peerAddress, node.hostname, node.name};
@@ -82,7 +88,7 @@ public:
         const QJsonArray rows = facts.report.value(u"nodes").toArray();
         for (const NodeFacts &stored : facts.nodes) {
             const QJsonValue row = rows.at(facts.idOf(stored).value);
-            if (!row.isObject() && stored.settings.isEmpty() && stored.version.isEmpty())
+            if (!row.isObject() && stored.settings.isEmpty() && stored.version.isEmpty() && !stored.file.isRead)
                 continue; // only logs, which may be those of a proxy
             NodeInventory node = nodeOf(stored, row);
             if (node.product.isEmpty())
@@ -158,7 +164,9 @@ private:
     {
         NodeInventory node;
         node.name = stored.name;
-        node.product = row[u"product"].toString();
+        node.product = row[u"product"].toString(stored.product);
+        node.role = stored.role;
+        node.file = stored.file;
         node.hostname = row[u"hostname"].toString(stored.diagnostics.value(u"server.hostname"_s));
         node.addresses = {QUrl(row[u"url"].toString()).host(), node.hostname, node.name};
         node.version = stored.version;

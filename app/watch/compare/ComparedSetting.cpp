@@ -56,11 +56,36 @@ ComparedSetting comparedText(const QString &key, const QString &text, PrivateTex
     return setting;
 }
 
+/// Its secrets are marks already.
+ComparedSetting comparedFileValue(const QJsonValue &value, PrivateTexts texts, const Redaction &redaction)
+{
+    static const QRegularExpression mark(u"«hidden:[0-9a-f]{8}»"_s);
+    if (value.isNull())
+        return {value, QByteArray()};
+    const QString text = value.toVariant().toString();
+    ComparedSetting setting{value.isDouble() || value.isBool() ? value : QJsonValue(redaction.text(text)),
+                            text.toUtf8().prepend('=')};
+    if (text.contains(u"****") || (texts == PrivateTexts::Marks && text.contains(mark)) ||
+        (texts == PrivateTexts::All && value.isString()))
+        setting.identity.reset();
+    if (texts != PrivateTexts::All && text.contains(u"://"))
+        setting.origin = QString(text).remove(mark);
+    return setting;
+}
+
 } // namespace
 
 std::optional<ComparedSetting> comparedSetting(const NodeInventory &node, const QString &key, PrivateTexts texts,
                                                const Redaction &redaction)
 {
+    if (node.file.isRead && !node.reported.contains(key)) {
+        const std::optional<QJsonValue> value = node.file.value(key);
+        // A file says nothing about what only servers report, such as `revision`.
+        static const QRegularExpression ofFile(u"^[^ ]*[._]"_s);
+        if (!value || (value->isNull() && !key.contains(ofFile)))
+            return std::nullopt;
+        return comparedFileValue(*value, texts, redaction);
+    }
     if (!node.config || isWithheld(*node.config, key)) {
         const auto text = node.reported.find(key);
         if (text == node.reported.end())
@@ -83,6 +108,28 @@ std::optional<ComparedSetting> comparedSetting(const NodeInventory &node, const 
                                texts == PrivateTexts::None ? std::optional(digest) : std::nullopt};
     return isLiteral(config, key) ? comparedLiteral(key, text->toUtf8(), redaction)
                                   : comparedText(key, *text, texts, redaction);
+}
+
+SettingKeys SettingKeys::of(const std::vector<const NodeInventory *> &nodes)
+{
+    SettingKeys keys;
+    std::vector<NodeConfig> configs;
+    for (const NodeInventory *node : nodes) {
+        keys.all.insert(node->reported.keyBegin(), node->reported.keyEnd());
+        for (const QString &key : node->file.values.keys()) {
+            const auto differs = [&](const NodeInventory *other) {
+                return other->file.isRead && other->file.value(key) != node->file.value(key);
+            };
+            if (keys.all.insert(key).second && node->file.isOwn(key) && std::ranges::any_of(nodes, differs))
+                keys.own.append(key);
+        }
+        if (!node->config)
+            continue;
+        keys.all.insert(node->config->digests.keyBegin(), node->config->digests.keyEnd());
+        configs.push_back({&*node->config, node->addresses});
+    }
+    keys.own += compareNodeConfigs(configs).own;
+    return keys;
 }
 
 bool areDifferent(const std::vector<ComparedSetting> &settings)

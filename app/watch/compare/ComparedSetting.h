@@ -4,6 +4,7 @@
 
 #include "redaction/Redaction.h"
 #include "watch/compare/ClusterInventory.h"
+#include <set>
 
 namespace rollcall {
 
@@ -22,6 +23,14 @@ enum class PrivateTexts { None, Marks, All };
 /// Absent if it is not even known whether the node has this setting.
 std::optional<ComparedSetting> comparedSetting(const NodeInventory &node, const QString &key, PrivateTexts texts,
                                                const Redaction &redaction);
+
+struct SettingKeys
+{
+    std::set<QString> all;
+    QStringList own; ///< those that differ, but are expected to
+
+    static SettingKeys of(const std::vector<const NodeInventory *> &nodes);
+};
 
 /// Whether at least two of them are known to differ.
 bool areDifferent(const std::vector<ComparedSetting> &settings);

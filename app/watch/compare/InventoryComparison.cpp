@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/compare/InventoryComparison.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "health/ConfigDifference.h"
 #include "watch/compare/ComparedSetting.h"
 #include <set>
@@ -31,8 +32,9 @@ public:
         m_columns = std::move(columns);
         m_subject = subject;
         const std::size_t given = m_columns.size();
+        noteFiles();
         m_columns = having({}, Reason::NothingKnown, [](const NodeInventory &node) {
-            return !node.version.isEmpty() || node.config || !node.reported.isEmpty();
+            return !node.version.isEmpty() || node.hasSettings() || !node.reported.isEmpty();
         });
         m_result.lacksNodes = m_result.lacksNodes || (given > 1 && m_columns.size() < given);
         if (m_columns.size() < 2) {
@@ -47,7 +49,16 @@ public:
             compareLicences();
             comparePlugins();
         }
-        compareSettings(isOneMachine);
+        std::map<QString, std::vector<Column>> byRole;
+        for (const Column &column : m_columns)
+            byRole[subject.isEmpty() ? column.node->role : QString()].push_back(column);
+        for (const auto &[role, peers] : byRole) {
+            m_columns = peers;
+            if (peers.size() > 1)
+                compareSettings(isOneMachine);
+            else
+                omit(Kind::Setting, Reason::NoCounterpart, names());
+        }
     }
 
     void addUnpaired(const QString &name)
@@ -69,15 +80,31 @@ private:
         return m_subject.isEmpty() ? labels : QStringList{m_subject};
     }
 
-    void omit(std::optional<Kind> kind, Reason reason, const QStringList &nodes, const QStringList &keys = {})
+    void omit(std::optional<Kind> kind, Reason reason, const QStringList &nodes, const QStringList &keys = {},
+              const FileSettings &file = {})
     {
         const auto same = std::ranges::find_if(m_result.omissions, [&](const auto &each) {
-            return each.kind == kind && each.reason == reason && each.keys == keys;
+            return each.kind == kind && each.reason == reason && each.keys == keys && each.file == file;
         });
         if (same == m_result.omissions.end())
-            m_result.omissions.push_back({kind, reason, nodes, keys});
+            m_result.omissions.push_back({kind, reason, nodes, keys, file});
         else
             same->nodes += nodes;
+    }
+
+    QString nameOf(const Column &column) const
+    {
+        return m_subject.isEmpty() ? column.label : u"%1 (%2)"_s.arg(m_subject, column.label);
+    }
+
+    void noteFiles()
+    {
+        for (const Column &column : m_columns) {
+            FileSettings file = column.node->file;
+            file.values = {};
+            if (!file.file.isEmpty() && (!file.isRead || !file.lines.isEmpty()))
+                omit(Kind::Setting, Reason::Unread, {nameOf(column)}, file.unknown, file);
+        }
     }
 
     /// The columns for which something is known. Notes the others.
@@ -89,7 +116,7 @@ private:
             if (isKnown(*column.node))
                 known.push_back(column);
             else
-                omit(kind, reason, {m_subject.isEmpty() ? column.label : u"%1 (%2)"_s.arg(m_subject, column.label)});
+                omit(kind, reason, {nameOf(column)});
         }
         return known;
     }
@@ -171,17 +198,12 @@ private:
 
     std::set<QString> settingKeys(bool isOneMachine) const
     {
-        std::set<QString> keys;
-        std::vector<NodeConfig> configs;
-        for (const auto &[label, node] : m_columns) {
-            keys.insert(node->reported.keyBegin(), node->reported.keyEnd());
-            if (node->config)
-                keys.insert(node->config->digests.keyBegin(), node->config->digests.keyEnd());
-            configs.push_back(configOf(*node));
-        }
-        for (const QString &key : isOneMachine ? QStringList() : compareNodeConfigs(configs).own)
-            keys.erase(key);
-        return keys;
+        std::vector<const NodeInventory *> nodes(m_columns.size());
+        std::ranges::transform(m_columns, nodes.begin(), &Column::node);
+        SettingKeys keys = SettingKeys::of(nodes);
+        for (const QString &key : isOneMachine ? QStringList() : keys.own)
+            keys.all.erase(key);
+        return keys.all;
     }
 
     /// False if the setting may differ unseen.
@@ -206,7 +228,8 @@ private:
 
     void compareSettings(bool isOneMachine)
     {
-        having(Kind::Setting, Reason::Unread, [](const NodeInventory &node) { return node.config.has_value(); });
+        having(Kind::Setting, Reason::Unread,
+               [](const NodeInventory &node) { return node.config || !node.file.file.isEmpty(); });
         const std::size_t before = m_result.differences.size();
         QStringList hidden;
         for (const QString &key : settingKeys(isOneMachine)) {
@@ -260,8 +283,11 @@ const NodeInventory *counterpartOf(const NodeInventory &node, const ClusterInven
 InventoryComparison compareNodes(const ClusterInventory &cluster)
 {
     std::map<QString, std::vector<InventoryComparer::Column>> byProduct;
-    for (const NodeInventory &node : cluster.nodes)
-        byProduct[node.product].push_back({node.name, &node});
+    for (const NodeInventory &node : cluster.nodes) {
+        const bool isOtherProgram = std::ranges::any_of(
+            rolesOf(node.product), [&node](const NodeRole &role) { return role.name == node.role && role.port != 0; });
+        byProduct[isOtherProgram ? QString(node.product + node.role) : node.product].push_back({node.name, &node});
+    }
     InventoryComparer comparer(PrivateTexts::None, cluster.sharesPlugins);
     for (const auto &[product, columns] : byProduct)
         comparer.compare(columns, {}, false);

@@ -38,7 +38,7 @@ struct InventoryComparison
     bool lacksNodes = false; ///< one that should have been compared was not
 };
 
-/// Compares the nodes of each product, without the settings that are expected to differ.
+/// Compares the software of each product and the settings of each role, without those that are expected to differ.
 InventoryComparison compareNodes(const ClusterInventory &cluster);
 /// Pairs nodes by name or host name. If none match and both have as many, such as replaced pods, it pairs them in
 /// order.

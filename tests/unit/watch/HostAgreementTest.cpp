@@ -97,6 +97,20 @@ TEST(HostAgreement, OptionalCommandsNeitherAskNorRunUnagreed)
                   command.name != CrashCommand && command.name != ZoneCommand);
 }
 
+TEST(HostAgreement, SettingsAndMoreLogsDoNotAskAgain)
+{
+    const ClusterFile file = fileWith(R"("ssh": "git@app1", "product": "gitlab")");
+    Agreement former = agreementOn(machineOf(file.settings(TargetId{0}), {}));
+    QStringList lines = former.name.split(u'\n');
+    for (const QString &word :
+         u"gitlab.rb gitaly praefect postgresql redis reconfigure db-migrate production_json"_s.split(u' '))
+        EXPECT_EQ(lines.removeIf([&word](const QString &line) { return line.contains(word); }), 1);
+    former.name = lines.join(u'\n');
+    Agreements agreements;
+    agreements.agreeForThisRun({former});
+    EXPECT_THAT(awaitedHostAgreements(file, agreements), IsEmpty());
+}
+
 TEST(HostAgreement, AReleasedCommandRunsUntilItsSuccessorIsAgreed)
 {
     const HostMachine machine = machineOf(fileWith(R"("ssh": "mm@app1")").settings(TargetId{0}), {});

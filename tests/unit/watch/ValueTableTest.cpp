@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/ValueTable.h"
 #include "bundle/findings/Judging.h"
+#include "health/state/Workload.h"
+#include "kube/Summary.h"
+#include "products/mattermost/Mattermost.h"
 #include "unit/bundle/MemoryContent.h"
 #include "unit/guide/AuditScenario.h"
 
@@ -21,6 +24,54 @@ TEST(ValueTable, AMistakeInARowIsAnError)
         for (const auto code : rule.row[u"explains"].toArray())
             EXPECT_TRUE(codeFromName(code.toString())) << qPrintable(rule.id);
     }
+}
+
+TEST(ValueTable, RowsReadHostsAndTheBalancer)
+{
+    AuditScenario site;
+    site.set(0, "ComplianceSettings.Enable", u"true"_s);
+    site.set(0, "ComplianceSettings.Directory", u"./data/"_s);
+    site.hostSays(2, "nfs4", "ext4");
+    site.hostSays(3, "Processors=", "net.ipv4.tcp_mem = 1 2 3\nProcessors=");
+    site.fact<ConfigFact>(1, "config")
+        .values.insert(
+            std::get<ConfigFact>(mattermost::readConfig(R"({"ClusterSettings":{"UseIPAddress":false}})").facts.front())
+                .values);
+    site.answers[0][u"statistics"_s] = {
+        BalancerFact{{{u"chat"_s, u"app1"_s, {}, u"no check"_s}, {u"chat"_s, u"app2"_s, {}, u"UP"_s}}}};
+    QMap<QString, Check> checks;
+    for (const Check &each : site.audit())
+        checks[each.id] = each;
+    EXPECT_TRUE(checks[u"data.compliance_folder"_s].message.contains(u"on app2 (./data/)"));
+    EXPECT_TRUE(checks[u"cluster.host_names"_s].message.contains(u"off on app1,"));
+    EXPECT_TRUE(checks[u"proxy.health_check"_s].message.contains(u"of app1 in"));
+    EXPECT_EQ(checks[u"host.kernel"_s].result, Check::Result::Warn);
+}
+
+TEST(ValueTable, RowsReadThePodsProbes)
+{
+    const auto warnings = [](const QString &product, const QString &probes) {
+        Bench bench(1);
+        bench.file.product = product;
+        bench.file.kubernetes = {u"c"_s, u"n"_s, u"app=a"_s};
+        kube::Objects objects;
+        objects.deployments = QJsonDocument::fromJson(uR"([{"metadata":{"name":"a"},"spec":{"template":{
+            "metadata":{"labels":{"app":"a"}},"spec":{"containers":[{%1}]}}}}])"_s.arg(probes)
+                                                          .toUtf8())
+                                  .array();
+        bench.answer(bench.file.workloadId().value + 1, u"ping"_s,
+                     {readWorkload(QJsonDocument(kube::summaryOf(objects, *bench.file.kubernetes)).toJson())});
+        QString said;
+        for (const Check &each : auditCluster(*bench.state(), {}))
+            said += each.id.startsWith(u"kubernetes.") && each.result == Check::Result::Warn ? each.message : QString();
+        return said;
+    };
+    const QString paths = uR"("readinessProbe":{"httpGet":{"path":"%1"}},"livenessProbe":{"httpGet":{"path":"%1"}})"_s;
+    EXPECT_TRUE(warnings(u"mattermost"_s, {}).contains(u"no readiness probe"));
+    EXPECT_TRUE(warnings(u"mattermost"_s, paths.arg(u"/api/v4/system/ping")).isEmpty());
+    EXPECT_TRUE(warnings(u"gitlab"_s, paths.arg(u"/-/readiness?token=a&all=1")).contains(u"(/-/readiness?all=1)"));
+    for (const QString &product : {u"gitlab"_s, u"wso2-mi"_s, u"wso2-apim"_s})
+        EXPECT_TRUE(warnings(product, uR"("readinessProbe":{"tcpSocket":{}})"_s).contains(u"(tcp)"));
 }
 
 TEST(ValueTable, RowsReadMetrics)
