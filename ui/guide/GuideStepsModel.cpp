@@ -43,7 +43,9 @@ void GuideStepsModel::layOut()
     bool isShared = false; // whether the last step was one of those around the nodes' own
     for (std::size_t i = 0; i < m_state.plan->steps.size(); ++i) {
         const ProcedureStep &step = m_state.plan->steps[i];
-        if (step.nodes.isEmpty() || step.traits.has(PlanTrait::Downloads)) {
+        const bool isAround = m_state.plan->kind().isUpgrade() && !step.isMixed && step.drained.isEmpty() &&
+                              step.round == 0 && !step.isSoak;
+        if (step.nodes.isEmpty() || isAround || step.traits.has(PlanTrait::Downloads)) {
             if (!std::exchange(isShared, true))
                 m_rows.append(Row{m_nodes.isEmpty() ? tr("Prepare") : tr("Finish")});
             m_rows.last().steps << i;

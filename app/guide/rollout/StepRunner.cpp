@@ -302,7 +302,7 @@ void StepRunner::proveByOutput()
     std::map<QString, QString> outputs; // by gate
     for (const Gate &gate : step.exit) {
         for (const auto &[index, run] : done) {
-            if (!gate.takesOutput() || !step.commands[index].run.contains(sourceOf(gate.proof)))
+            if (gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
                 continue;
             outputs[gate.id] = run->output;
             if (!judgeProof(gate.proof, run->output, gate.expected, m_clock.utc()).isGood)

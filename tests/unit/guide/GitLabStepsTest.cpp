@@ -74,13 +74,13 @@ TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
     const Preparation rolling = to(u"17.8.7"_s, u"upgrade"_s);
     ASSERT_THAT(
         ids(rolling),
-        HasSubstr(
-            "app5.roll-storage app4.roll-storage app2.drain app2.roll-first app2.undrain app2.soak app3.drain "
-            "app3.roll app3.undrain app3.soak app1.roll others.compare-new-secrets rest.verify-web app2.migrate-late"));
+        HasSubstr("app5.roll-storage app4.roll-storage app2.drain app2.roll-first app2.undrain app2.soak app3.drain "
+                  "app3.roll-next app3.undrain app3.soak app1.roll-next others.compare-new-secrets rest.verify-web "
+                  "app2.migrate-late"));
     EXPECT_THAT(page(rolling), Not(HasSubstr("No step cuts")));
     const Preparation stopping = to(u"17.8.7"_s);
     ASSERT_THAT(ids(stopping),
-                HasSubstr("stop-web other-hosts app5.install-storage app4.install-storage app2.install-first"));
+                HasSubstr("stop-web app2.other-hosts app5.install-storage app4.install-storage app2.install-first"));
     for (const Preparation *made : {&rolling, &stopping}) {
         for (const ProcedureStep &step : made->steps->value().steps) {
             const bool onlyReads = step.name().contains(QRegularExpression(u"^(check|compare|await)-"_s));
