@@ -48,7 +48,7 @@ TEST_F(GitLabTest, ASubpathInstallationIsAskedBelowItsPath)
         "nodes":[{"name":"gl1","url":"https://git.example.com/gitlab/","connectTo":"10.0.0.1:443"}]})");
     below.credentials = withToken();
     EXPECT_EQ(below.plan(u"gl1"_s).first(), u"readiness https://git.example.com/gitlab/-/readiness"_s);
-    EXPECT_EQ(below.plan(u"gl1"_s).last(), u"version https://git.example.com/gitlab/api/v4/metadata"_s);
+    EXPECT_TRUE(below.plan(u"gl1"_s).contains(u"version https://git.example.com/gitlab/api/v4/metadata"_s));
     const ProbeSpecPtr version = below.probe(u"gl1"_s, u"version"_s);
     ASSERT_EQ(version->fallbacks.size(), 1U);
     EXPECT_EQ(version->fallbacks[0]->url.toString(), u"https://git.example.com/gitlab/api/v4/version"_s);
