@@ -127,6 +127,7 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
             finding.code == Code::RolloutStuck)
             continue;
         const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch ||
+                                    (finding.code == Code::ConfigMismatch && finding.evidence.contains(u"file")) ||
                                     finding.evidence.value(u"setting") == "revision"_L1 ||
                                     finding.evidence.value(u"component") == "migrations"_L1;
         const bool followsSettings = finding.code == Code::ConfigMismatch ||
