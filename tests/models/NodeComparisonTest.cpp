@@ -40,7 +40,7 @@ TEST_F(NodeComparisonTest, SettingsFilesAreComparedWithinARole)
         TargetState &target = fixture.target(node);
         target.settings.product = u"gitlab"_s;
         target.settings.role = node == 2 ? u"gitaly"_s : QString();
-        target.facts.config = {};
+        target.facts.config = Boxed<Known<ConfigFact>>();
         const FileSettings file{u"gitlab.rb"_s, true, {{u"a.b"_s, node}, {u"puma.listen"_s, node}}, {}, {7}};
         target.facts.inspected.insert(SettingsTopic, file.toJson());
     }
