@@ -243,7 +243,9 @@ Node readNode(FaultList &faults, const JsonAt &at, const ClusterFile &file)
     assign(node.url, readUrlAt(object, "url"_L1, product));
     if (!node.role.isEmpty() && !rolesOf(product).empty())
         assign(node.role, object.word("role"_L1, roleWords(product)));
-    else if (!node.role.isEmpty() && !profileOf(product).isAnyServer)
+    else if (!node.role.isEmpty() && profileOf(product).isAnyServer)
+        assign(node.role, object.text("role"_L1, isName, FileText::tr("a name of 1 to 200 characters")));
+    else if (!node.role.isEmpty())
         object.fault("role"_L1, FileText::tr("expected no role: nodes of the product %1 have none").arg(product));
     assign(node.login, readLogin(object));
     assign(node.tls, readTls(object));

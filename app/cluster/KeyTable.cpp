@@ -251,7 +251,7 @@ public:
           required({"url", ByCode, {}, QT_TR_NOOP("URL"), "http://10.10.10.2:8065"}),
           {"product", of<&Node::product>, oneOf(ClusterFile::products()), QT_TR_NOOP("Product"),
            QT_TR_NOOP("Same as the cluster")},
-          {"role", of<&Node::role>, objectName, QT_TR_NOOP("Role"), None},
+          {"role", of<&Node::role>, text(nullptr, aName.expected), QT_TR_NOOP("Role"), None},
           // WSO2's default ports, the only ones that are shifted, are below 10000; the sum must be a valid port.
           {"portOffset", of<&Node::portOffset>, number(0, 55000), QT_TR_NOOP("Port offset"), ByProduct},
           {"connectTo", of<&Node::connectTo>, text(isHostPort, QT_TR_NOOP("host:port, with a port from 1 to 65535")),

@@ -19,13 +19,16 @@ const StackDump &shownDump(const NodeDumps &node)
     return node.dumps.front().isPartial ? node.dumps.back() : node.dumps.front();
 }
 
-/// How many goroutines with the same stack the other nodes have.
+/// How many goroutines with the same stack the other nodes of one role have.
 class PeerCounts
 {
 public:
-    explicit PeerCounts(const std::vector<NodeDumps> &nodes) : m_nodes(nodes.size())
+    PeerCounts(const std::vector<NodeDumps> &nodes, const QString &role)
     {
         for (const NodeDumps &node : nodes) {
+            if (node.role != role)
+                continue;
+            ++m_nodes;
             for (const StackGroup &group : shownDump(node).groups)
                 m_counts[group.stack].push_back(group.count);
         }
@@ -45,7 +48,7 @@ public:
     }
 
 private:
-    std::size_t m_nodes;
+    std::size_t m_nodes = 0;
     std::map<QStringList, std::vector<int>> m_counts;
 };
 
@@ -101,13 +104,14 @@ QString dumpHeading(const QString &node, const StackDump &dump)
 
 void printDumpsJson(const std::vector<NodeDumps> &nodes, Output &out)
 {
-    const PeerCounts peers(nodes);
+    std::map<QString, PeerCounts> byRole;
     const auto indented = [](const QJsonObject &object, int depth) {
         return QJsonDocument(object).toJson().trimmed().prepend('\n').replace('\n',
                                                                               QByteArray(depth, ' ').prepend('\n'));
     };
     QByteArray text = "{\n    \"nodes\": [";
     for (const NodeDumps &node : nodes) {
+        const PeerCounts &peers = byRole.try_emplace(node.role, nodes, node.role).first->second;
         const StackDump &dump = shownDump(node);
         text += "\n        {\n            \"groups\": [";
         for (const StackGroup &group : dump.groups)
@@ -125,17 +129,18 @@ void printDumpsJson(const std::vector<NodeDumps> &nodes, Output &out)
 void printDumps(const std::vector<NodeDumps> &nodes, bool showsStacks, Output &out)
 {
     constexpr std::size_t MostShown = 8;
-    const PeerCounts peers(nodes);
+    std::map<QString, PeerCounts> byRole;
     QStringList lines;
     const auto flush = [&] { out.write((std::exchange(lines, {}) << QString()).join(u'\n')); };
     for (const NodeDumps &node : nodes)
         lines += stuckSentences(node);
     for (const NodeDumps &node : nodes) {
+        const PeerCounts &peers = byRole.try_emplace(node.role, nodes, node.role).first->second;
         const StackDump &dump = shownDump(node);
         if (!lines.isEmpty() || &node != &nodes.front())
             lines.append(QString());
         lines.append(dumpHeading(node.name, dump));
-        if (nodes.size() > 1)
+        if (std::ranges::count(nodes, node.role, &NodeDumps::role) > 1)
             lines.append(u"   here  peers"_s);
         int rest = dump.total;
         for (std::size_t i = 0; i < dump.groups.size() && (showsStacks || i < MostShown); ++i) {

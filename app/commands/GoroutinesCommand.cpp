@@ -3,6 +3,7 @@
 #include "commands/GoroutinesCommand.h"
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/archive/OpenedFiles.h"
+#include "cluster/Roles.h"
 #include "commands/DumpReport.h"
 #include "commands/SourceKind.h"
 #include "platform/BackgroundTask.h"
@@ -85,10 +86,16 @@ void GoroutinesCommand::fetch()
 void GoroutinesCommand::takeFetched()
 {
     FoundDumps found;
-    for (const Node &node : m_engine->watch().file().nodes) {
+    const ClusterFile &file = m_engine->watch().file();
+    const bool hasGoRoles =
+        std::ranges::any_of(file.nodes, [&file](const Node &node) { return nodeRole(file, node).isGo; });
+    for (const Node &node : file.nodes) {
         const DumpFetch::Reading &reading = m_fetch->readings[node.name];
+        if (hasGoRoles && reading.dump.groups.empty() && reading.failure.isEmpty() &&
+            !rolesOf(node.product.isEmpty() ? file.product : node.product).empty())
+            continue; // the other roles have no goroutines
         if (!reading.dump.groups.empty())
-            found.nodes.push_back({node.name, {reading.dump}});
+            found.nodes.push_back({node.name, {reading.dump}, node.role});
         else if (reading.failure.isEmpty())
             found.unread.append(
                 node.name + u": no pprof address; set metrics.port for Mattermost or a generic Go service, or the role "

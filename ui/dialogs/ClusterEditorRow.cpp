@@ -99,7 +99,7 @@ void ClusterEditorRow::makeChoice()
 void ClusterEditorRow::offerRoles()
 {
     const QString usual = m_draft.value(u"product"_s).toString();
-    m_field.choices = roleWords(m_draft.value(m_field.path.section(u'.', 0, 0))[u"product"].toString(usual));
+    m_field.choices = roleWords(m_draft.value(m_field.path.section(u'.', 0, 0))[u"product"].toString(usual).toLower());
     const QSignalBlocker blocker(m_choice);
     m_choice->clear();
     m_choice->addItem(m_field.hint, QString());

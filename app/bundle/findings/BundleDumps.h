@@ -14,6 +14,7 @@ struct NodeDumps
 {
     QString name;
     std::vector<StackDump> dumps;
+    QString role = {}; ///< only nodes with the same one are compared
 };
 
 struct FoundDumps

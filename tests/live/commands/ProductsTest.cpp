@@ -191,9 +191,18 @@ TEST(Products, AnUnknownOneIsRefusedWithTheKnown)
         EXPECT_TRUE(demo.errors.contains(known)) << demo.errors.toStdString();
 }
 
-TEST(Products, ACheckThatEndsBeforeTheSlowestProbeSaysWhatIsKnown)
+TEST(Products, StacksAreComparedWithinARole)
 {
-    // Portus' health may take four times the timeout, and a check only twice that and `retryAfter`.
+    VirtualDemo demo({}, {.product = u"gitlab-roles"_s});
+    VirtualCommand stacks(demo, {u"goroutines"_s, u"--json"_s});
+    EXPECT_EQ(stacks.status(), 0);
+    const QJsonValue nodes = stacks.json()["nodes"_L1]; // Praefect and two Gitalys
+    EXPECT_TRUE(nodes[0][u"groups"][0][u"peers"].isNull());
+    EXPECT_EQ(nodes[1][u"groups"][0][u"peers"].toInt(-1), nodes[2][u"total"].toInt());
+}
+
+TEST(Products, AHangingPortusIsDownWhateverItsSlowestProbeSays)
+{
     VirtualDemo demo(u"node-hang:portus1"_s, {.product = u"portus"_s});
     VirtualCommand check(demo, {u"check"_s, u"--json"_s, u"--timeout"_s, u"1500ms"_s});
     EXPECT_EQ(check.status(), 2);

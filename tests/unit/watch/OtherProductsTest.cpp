@@ -84,7 +84,7 @@ protected:
     static ClusterFile site()
     {
         return siteOf(u"gitlab"_s,
-                      u"rails1:rails rails2:rails gitaly1:gitaly gitaly2:gitaly praefect:praefect workhorse:workhorse "
+                      u"rails1:rails rails2:Rails gitaly1:gitaly gitaly2:gitaly praefect:praefect workhorse:workhorse "
                       "registry:registry jobs:sidekiq"_s);
     }
     void SetUp() override
