@@ -198,6 +198,12 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
         context.since = std::max(context.since.value_or(m_enteredAt), m_takenAt);
     if (gate.kind == GateKind::NoOpenTransactions && m_state.phase == Phase::Entering)
         context.since = m_enteredAt;
+    if (const ProcedureStep *step = m_state.current();
+        gate.kind == GateKind::Restarted && step && step->traits.has(PlanTrait::Reboots)) {
+        // An earlier gap may be the user's own command restarting the service.
+        if (const Statement *ran = statementFor(m_state, step->exit.front()); ran && ran->proof)
+            context.since = pointOf(ran->utc);
+    }
     context.before = &m_state.before;
     context.stopped = &stopped;
     context.trial = trial();

@@ -70,7 +70,8 @@ Result<void> SharedWork::store(const ClusterFile &file, const QString &folder, c
     const QString path = folder + u'/' + leaseName(file, nameDigest({origin}));
     const QJsonObject lease = leaseIn(path, now);
     const SharedWork before = from(lease);
-    const QDateTime seenBy = now.addMSecs(std::min<Milliseconds>(2 * file.interval + file.timeout + 5s, Lease).count());
+    const QDateTime seenBy =
+        now.addMSecs(std::min<std::chrono::milliseconds>(2 * file.interval + file.timeout + 5s, Lease).count());
     SharedWork next = *this;
     for (const auto list : {&PlannedWork::works, &PlannedWork::drains}) {
         for (const PlannedWork::Work &each : before.work.*list) {

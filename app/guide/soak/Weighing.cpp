@@ -44,6 +44,16 @@ Attempts withoutWorst(const Thirds<Attempts> &thirds, double Attempts::*failures
     return sumOf(readings);
 }
 
+/// With nothing to compare with, only a share of server errors that no working site has can tell.
+Level weighAlone(const Sample &sample)
+{
+    const auto isBroken = [](const Attempts &some) { return some.broken > 0.1 * some.count(); };
+    if (sample.sum.attempts.broken < EnoughAttempts || !isBroken(sumOf(sample.readings[2])))
+        return Level::TooFew;
+    const Attempts steady = withoutWorst(sample.readings, &Attempts::broken);
+    return sample.age >= 45 && steady.broken >= EnoughAttempts && isBroken(steady) ? Level::Worse : Level::Unclear;
+}
+
 } // namespace
 
 double Sample::typicalSeconds() const
@@ -81,7 +91,7 @@ Level weighFailures(const Sample &sample, const std::vector<Tally> &usual, doubl
                    ? Level::Same
                    : Level::Worse;
     if (pooled.count() < EnoughAttempts)
-        return Level::TooFew;
+        return weighAlone(sample);
     // The access log has the other nodes' successes too, so they do not collapse.
     if (sample.isOfCrowd && all.failed() >= 3 && all.failed() > (2 * failedShare + 0.05) * all.count() &&
         (last.failed() > 0 || last.worked < 3 * all.count() / all.failed()))

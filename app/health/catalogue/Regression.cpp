@@ -70,13 +70,16 @@ QString Regression::sentence(const FindingText &finding)
 QString Regression::figures(const FindingText &finding)
 {
     const QString worse = finding.word(u"worse");
-    return finding.say({worse == u"plugins" ? QT_TRANSLATE_NOOP("Wording", "it ran before the change")
-                        : worse == u"goroutines"
-                            ? QT_TRANSLATE_NOOP("Wording", "there are {count}, against {usual} without the change")
-                        : worse == u"time"
-                            ? QT_TRANSLATE_NOOP("Wording", "it takes {ms}, against {usualMs} without the change")
-                            : QT_TRANSLATE_NOOP("Wording", "{failed} of {attempts} attempts failed, against "
-                                                           "{usualFailed} of {usualAttempts} without the change")});
+    return finding.say(
+        {worse == u"plugins" ? QT_TRANSLATE_NOOP("Wording", "it ran before the change")
+         : worse == u"goroutines"
+             ? QT_TRANSLATE_NOOP("Wording", "there are {count}, against {usual} without the change")
+         : worse == u"time" ? QT_TRANSLATE_NOOP("Wording", "it takes {ms}, against {usualMs} without the change")
+         : finding.number(u"usualAttempts") == 0
+             ? QT_TRANSLATE_NOOP("Wording",
+                                 "{failed} of {attempts} attempts failed, and none was seen without the change")
+             : QT_TRANSLATE_NOOP("Wording", "{failed} of {attempts} attempts failed, against "
+                                            "{usualFailed} of {usualAttempts} without the change")});
 }
 
 Steps Regression::advice(const AdviceContext &)

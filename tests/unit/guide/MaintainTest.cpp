@@ -172,11 +172,30 @@ TEST_F(Maintain, ASingleNodeIsComparedWithTheOthers)
     EXPECT_EQ(bench.rollout->trial()->sides().unchanged, QStringList{u"app2"_s});
 }
 
+TEST_F(Maintain, ManyServerErrorsHoldEvenWithNothingToCompareWith)
+{
+    const auto weighed = [](double broken, double age) {
+        const std::vector<Attempts> third(3, {.worked = 100, .broken = broken});
+        return soak::weighFailures({{third, third, third}, {{.worked = 900, .broken = 9 * broken}}, age},
+                                   {soak::Tally()}, 0);
+    };
+    EXPECT_EQ(weighed(50, 20), soak::Level::Unclear);
+    EXPECT_EQ(weighed(50, 60), soak::Level::Worse);
+    EXPECT_EQ(weighed(5, 60), soak::Level::TooFew);
+}
+
 TEST_F(Maintain, ARebootIsAwaited)
 {
     bench.start(prepared(rebooting()).steps->value());
     ASSERT_TRUE(bench.reach(u"app1.reboot"_s));
-    EXPECT_EQ(stepAfter(3), u"app1.reboot") << "the host is still up";
+    bench.cluster.nodes[0].isRunning = false;
+    bench.look();
+    bench.look();
+    install(u"10.11.2"_s);
+    bench.look();
+    bench.look();
+    ASSERT_TRUE(bench.rollout->proveByRun(u"app1.reboot.confirmed"_s, {true, {u"It ran."_s}}));
+    EXPECT_EQ(stepAfter(3), u"app1.reboot") << "only the service has restarted, before the command";
     bench.cluster.nodes[0].isRunning = false;
     bench.cluster.nodes[0].isHanging = true;
     EXPECT_EQ(stepAfter(20), u"app1.reboot");

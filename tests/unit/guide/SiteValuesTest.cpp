@@ -85,12 +85,8 @@ TEST(SiteValues, EveryProductCanBeRestarted)
     EXPECT_EQ(ProcedureBook::builtIn(file.product).value().plan(file, {.procedure = u"restart"_s}).value().nodes,
               (QStringList{u"app1"_s, u"app2"_s}));
     file.nodes[1].role = u"key-manager"_s;
-    EXPECT_THAT(ProcedureBook::builtIn(file.product)
-                    .value()
-                    .plan(file, {.procedure = u"restart"_s})
-                    .error()
-                    .message.toStdString(),
-                HasSubstr("app1 is the only node with its role"));
+    EXPECT_TRUE(
+        ProcedureBook::builtIn(file.product).value().plan(file, {.procedure = u"restart"_s}).value().hasDowntime());
 }
 
 TEST(SiteValues, WhatTheClusterTellsDecidesTheCommands)

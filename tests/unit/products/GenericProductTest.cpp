@@ -100,6 +100,21 @@ TEST(GenericProduct, AnErrorIsReportedWithItsStatus)
     }
 }
 
+TEST(GenericProduct, ReadsTheVersionThatAnAnswerNames)
+{
+    const auto named = [](const QByteArray &body, const QByteArray &head = {}) {
+        const ProbeSpecPtr probe = probesOf(generic(u"http://one.example.com/"_s)).at(0);
+        const Observation seen =
+            productNamed(u"generic"_s)->read(answerTo(probe, FakeHttp::answer(200, body, head).result));
+        return std::get<HealthFact>(seen.facts.at(0)).release.toStdString();
+    };
+    EXPECT_EQ(named("ok", "x-app-version: 2.1\r\n"), "2.1");
+    EXPECT_EQ(named(R"({"status": "pass", "version": 7})"), "7");
+    EXPECT_EQ(named(R"({"version": {"number": "8.1.0"}})"), "8.1.0");
+    EXPECT_EQ(named(R"({"database": {"version": "15"}})"), "");
+    EXPECT_EQ(named(R"(<meta name="version">)"), "");
+}
+
 TEST(GenericProduct, SlowsDownWhenAskedTo)
 {
     const Observation observation = readStatus(429, "Retry-After: 5\r\n");
