@@ -68,10 +68,6 @@
         <translation>Tragen Sie dies in conf/deployment.toml ein und starten Sie neu. Eine Benutzerliste ersetzt den eingebauten admin, daher erhält der erste Eintrag einen Administrator; lassen Sie ihn weg, wenn die Datei schon einen nennt. Ältere Versionen ignorieren die letzte Einstellung und lassen jeden Benutzer schreiben.</translation>
     </message>
     <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Tragen Sie die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein.</translation>
-    </message>
-    <message>
         <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts. If the console is read-only, set EnableBotAccountCreation in config.json on every node and reload the configuration.
 2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
 3. %1
@@ -80,18 +76,6 @@ Or, after step 1 and mmctl auth login:</source>
 2. Legen Sie in einem Team unter Integrations &gt; Bot Accounts den Bot „rollcall“ an und kopieren Sie sein Token.
 3. %1
 Oder nach Schritt 1 und mmctl auth login:</translation>
-    </message>
-    <message>
-        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
-        <translation>Starten Sie den Server mit -DenablePrometheusApi=true. Öffnen Sie dann Port 9201 für diesen Rechner.</translation>
-    </message>
-    <message>
-        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Schalten Sie sie unter Admin &gt; Settings &gt; Metrics and profiling ein und starten Sie GitLab neu. Tragen Sie die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein.</translation>
-    </message>
-    <message>
-        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
-        <translation>Schalten Sie sie unter System Console &gt; Environment &gt; Performance Monitoring ein. Dafür ist eine Enterprise-Lizenz nötig. Öffnen Sie dann ihren Port auf jedem Knoten, aber nur für diesen Rechner, denn er verlangt keine Anmeldung.</translation>
     </message>
     <message>
         <source>Or run this on the container&apos;s host:</source>
@@ -126,6 +110,22 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
         <translation>Zustandsprüfungen brauchen kein Token. Mit einem liest Rollcall auch Einstellungen, Plugins und Log. Dieser Server hat keine Lizenz, daher funktioniert nur das Token eines System Admin.</translation>
+    </message>
+    <message>
+        <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>Ergänzen Sie in deployment.toml einen Eintrag [[synapse_handlers]] mit einem Namen und der Klasse org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Starten Sie den Server mit -DenablePrometheusApi=true neu. Öffnen Sie dann Port 9201 für diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure.</source>
+        <translation>Tragen Sie auf jedem Knoten die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein, lassen Sie 127.0.0.0/8 in der Liste und führen Sie gitlab-ctl reconfigure aus.</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure. If metrics are off, turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab.</source>
+        <translation>Tragen Sie auf jedem Knoten die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein, lassen Sie 127.0.0.0/8 in der Liste und führen Sie gitlab-ctl reconfigure aus. Sind die Metriken aus, schalten Sie sie unter Admin &gt; Settings &gt; Metrics and profiling ein und starten Sie GitLab neu.</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>Schalten Sie sie unter System Console &gt; Environment &gt; Performance Monitoring ein. Dafür ist eine Entry- oder Enterprise-Lizenz nötig. Öffnen Sie dann ihren Port auf jedem Knoten, aber nur für diesen Rechner, denn er verlangt keine Anmeldung.</translation>
     </message>
 </context>
 <context>
@@ -282,6 +282,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>One Free Mattermost Server</source>
         <translation>Ein kostenloser Mattermost-Server</translation>
+    </message>
+    <message>
+        <source>GitLab with Gitaly and Sidekiq</source>
+        <translation>GitLab mit Gitaly und Sidekiq</translation>
     </message>
 </context>
 <context>
@@ -540,10 +544,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>a node: an object with name and url</source>
         <translation>ein Knoten: ein Objekt mit name und url</translation>
-    </message>
-    <message>
-        <source>expected no role: only nodes of the product wso2-apim have one</source>
-        <translation>hier gehört keine Rolle hin: nur Knoten des Produkts wso2-apim haben eine</translation>
     </message>
     <message>
         <source>host:port, with a port from 1 to 65535</source>
@@ -1382,10 +1382,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Wie der Cluster</translation>
     </message>
     <message>
-        <source>Role (WSO2)</source>
-        <translation>Rolle (WSO2)</translation>
-    </message>
-    <message>
         <source>Port offset</source>
         <translation>Port-Offset</translation>
     </message>
@@ -1628,6 +1624,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>a log format of nginx, Apache or HAProxy</source>
         <translation>ein Protokollformat von nginx, Apache oder HAProxy</translation>
+    </message>
+    <message>
+        <source>expected no role: nodes of the product %1 have none</source>
+        <translation>hier gehört keine Rolle hin: Knoten des Produkts %1 haben keine</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3021,30 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Once a node is upgraded, its goroutines rise steadily.</source>
         <translation>Nach dem Upgrade eines Knotens steigt die Zahl seiner Goroutinen stetig.</translation>
     </message>
+    <message>
+        <source>A background migration has failed</source>
+        <translation>Eine Hintergrundmigration ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Users notice nothing, but the guide refuses to upgrade.</source>
+        <translation>Benutzer merken nichts, aber das Upgrade wird abgelehnt.</translation>
+    </message>
+    <message>
+        <source>A background migration fails after the upgrade</source>
+        <translation>Eine Hintergrundmigration schlägt nach dem Upgrade fehl</translation>
+    </message>
+    <message>
+        <source>The guide stops at the last step of the stage.</source>
+        <translation>Das Upgrade hält beim letzten Schritt der Etappe an.</translation>
+    </message>
+    <message>
+        <source>Repositories are unavailable</source>
+        <translation>Repositorys sind nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>Praefect has no current copy of three repositories.</source>
+        <translation>Praefect hat von drei Repositorys keine aktuelle Kopie.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3669,6 +3697,46 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Passwords</source>
         <translation>Passwörter</translation>
+    </message>
+    <message>
+        <source>Patch or reboot</source>
+        <translation>Patchen oder Host neu starten</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Ändern</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Host-Neustart</translation>
+    </message>
+    <message>
+        <source>New boot</source>
+        <translation>Neu gebootet</translation>
+    </message>
+    <message>
+        <source>Migrations</source>
+        <translation>Migrationen</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>Other hosts</source>
+        <translation>Andere Hosts</translation>
     </message>
 </context>
 <context>
@@ -10940,10 +11008,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <translation>Für diesen Download von {to} ist keine Prüfsumme bekannt. Die Schritte prüfen stattdessen die Signatur des Herstellers.</translation>
     </message>
     <message>
-        <source>Before each stage, all background migrations must be finished. Check every database under Admin &gt; Monitoring &gt; Background migrations; the API lists only the newest 20.</source>
-        <translation>Vor jeder Etappe müssen alle Hintergrundmigrationen abgeschlossen sein. Prüfen Sie jede Datenbank unter Admin &gt; Monitoring &gt; Background migrations; die API nennt nur die neuesten 20.</translation>
-    </message>
-    <message>
         <source>Is this done?</source>
         <translation>Ist das erledigt?</translation>
     </message>
@@ -11228,10 +11292,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
     <message>
         <source>The steps assume that the proxy is nginx. If it is not, set proxy.kind in the cluster file.</source>
         <translation>Die Schritte setzen nginx als Proxy voraus. Andernfalls setzen Sie proxy.kind in der Clusterdatei.</translation>
-    </message>
-    <message>
-        <source>Not restarted, because no other node has the same role: {names}.</source>
-        <translation>Nicht neu gestartet, weil kein anderer Knoten dieselbe Rolle hat: {names}.</translation>
     </message>
     <message>
         <source>Leave {nodes} running and in the proxy until the other nodes serve again.</source>
@@ -17491,6 +17551,649 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>The backup holds no posts. Check that it is complete.</source>
         <translation>Die Sicherung enthält keine Beiträge. Prüfen Sie, ob sie vollständig ist.</translation>
     </message>
+    <message>
+        <source>every node has a running peer of its role</source>
+        <translation>zu jedem Knoten läuft ein weiterer mit derselben Rolle</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the data of {nodes} is replicated</source>
+        <translation>es ist unbekannt, ob die Daten von {nodes} repliziert werden</translation>
+    </message>
+    <message>
+        <source>no node of the same role can take over from {nodes}</source>
+        <translation>kein Knoten derselben Rolle kann für {nodes} einspringen</translation>
+    </message>
+    <message>
+        <source>setting {clause}: {why}</source>
+        <translation>Einstellung {clause}: {why}</translation>
+    </message>
+    <message>
+        <source>The background migrations are being read.</source>
+        <translation>Die Hintergrundmigrationen werden gelesen.</translation>
+    </message>
+    <message>
+        <source>The background migration {name} has failed or is paused, so waiting does not help. Retry or resume it under Admin &gt; Monitoring &gt; Background migrations.</source>
+        <translation>Die Hintergrundmigration {name} ist fehlgeschlagen oder pausiert; Warten hilft nicht. Wiederholen Sie sie unter Admin &gt; Monitoring &gt; Background migrations, oder setzen Sie sie dort fort.</translation>
+    </message>
+    <message>
+        <source>Background migrations still running: {count}, such as {name}. They need Sidekiq, and can take days.</source>
+        <translation>Noch laufende Hintergrundmigrationen: {count}, etwa {name}. Sie brauchen Sidekiq und können Tage dauern.</translation>
+    </message>
+    <message>
+        <source>The database lists no unfinished background migration.</source>
+        <translation>Die Datenbank nennt keine offene Hintergrundmigration.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot see whether all background migrations are finished. That needs SELECT on batched_background_migrations, and no separate database for CI.</source>
+        <translation>Rollcall sieht nicht, ob alle Hintergrundmigrationen abgeschlossen sind. Das geht nur mit SELECT auf batched_background_migrations und ohne eigene Datenbank für CI.</translation>
+    </message>
+    <message>
+        <source>Background migrations finished</source>
+        <translation>Hintergrundmigrationen abgeschlossen</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was away, and answers again.</source>
+        <translation>
+            <numerusform>{nodes} war nicht erreichbar und antwortet wieder.</numerusform>
+            <numerusform>{nodes} waren nicht erreichbar und antworten wieder.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been seen to go down.</source>
+        <translation>
+            <numerusform>Es war nicht zu sehen, dass {nodes} heruntergefahren ist.</numerusform>
+            <numerusform>Es war nicht zu sehen, dass {nodes} heruntergefahren sind.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, but should run {wanted}.</source>
+        <translation>
+            <numerusform>Auf {nodes} läuft {version} statt {wanted}.</numerusform>
+            <numerusform>Auf {nodes} läuft {version} statt {wanted}.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The output says: {line}</source>
+        <translation>Die Ausgabe lautet: {line}</translation>
+    </message>
+    <message>
+        <source>The output lacks this line: {line}</source>
+        <translation>In der Ausgabe fehlt diese Zeile: {line}</translation>
+    </message>
+    <message>
+        <source>Background migrations can go on for days, while users work.</source>
+        <translation>Hintergrundmigrationen können im laufenden Betrieb Tage dauern.</translation>
+    </message>
+    <message>
+        <source>Rollcall guides the way back, but you must undo your own changes.</source>
+        <translation>Rollcall führt Sie zurück, aber Ihre eigenen Änderungen müssen Sie selbst zurücknehmen.</translation>
+    </message>
+    <message>
+        <source>From step {number} on, the only way back is to restore the backup, which loses all changes since.</source>
+        <translation>Ab Schritt {number} führt nur noch die Sicherung zurück; alle späteren Änderungen gehen dabei verloren.</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. Begin with {option}.</source>
+        <translation>Jede Etappe ist ein eigenes Upgrade. Beginnen Sie mit {option}.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one), but the server runs {seen}. Upgrade it first.</source>
+        <translation>{release} braucht {software} {major} ({version}, falls nicht mitgeliefert), aber auf dem Server läuft {seen}. Aktualisieren Sie ihn zuerst.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one). Check which version you run.</source>
+        <translation>{release} braucht {software} {major} ({version}, falls nicht mitgeliefert). Prüfen Sie Ihre Version.</translation>
+    </message>
+    <message>
+        <source>Left out, because they belong to another product: {names}.</source>
+        <translation>Ausgelassen, weil sie zu einem anderen Produkt gehören: {names}.</translation>
+    </message>
+    <message>
+        <source>Not restarted, because no other node stands in for them: {names}. Name one to restart it with downtime.</source>
+        <translation>Nicht neu gestartet, weil kein anderer Knoten für sie einspringt: {names}. Wählen Sie einen davon einzeln, um ihn mit Ausfallzeit neu zu starten.</translation>
+    </message>
+    <message>
+        <source>The nodes cannot go straight to {to} one by one. Plan an upgrade to see why.</source>
+        <translation>Die Knoten können nicht nacheinander direkt auf {to} wechseln. Planen Sie ein Upgrade, um den Grund zu sehen.</translation>
+    </message>
+    <message>
+        <source>Maintenance makes no backup and checks no migrations. A guided upgrade to {to} does both.</source>
+        <translation>Die Wartung erstellt keine Sicherung und prüft keine Migrationen. Ein geführtes Upgrade auf {to} tut beides.</translation>
+    </message>
+    <message>
+        <source>Starting a new version before its migrations would empty the database. Stop all nodes, make a backup and migrate by hand.</source>
+        <translation>Eine neue Version vor ihren Migrationen zu starten, würde die Datenbank leeren. Stoppen Sie alle Knoten, erstellen Sie eine Sicherung und migrieren Sie von Hand.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}, and more than the node runs on these hosts: {shared}.</source>
+        <translation>Rechnen Sie mit Ausfallzeit: Kein anderer Knoten springt für {alone} ein, und auf diesen Hosts läuft mehr als nur der Knoten: {shared}.</translation>
+    </message>
+    <message>
+        <source>Expect downtime, because more than the node runs on these hosts: {shared}.</source>
+        <translation>Rechnen Sie mit Ausfallzeit, denn auf diesen Hosts läuft mehr als nur der Knoten: {shared}.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}.</source>
+        <translation>Rechnen Sie mit Ausfallzeit: Kein anderer Knoten springt für {alone} ein.</translation>
+    </message>
+    <message>
+        <source>These steps follow the vendor&apos;s documents and have not been tried on a real {product}. Rollcall checks the results, but you run every command that changes something.</source>
+        <translation>Diese Schritte folgen der Dokumentation des Herstellers und wurden an keinem echten {product} erprobt. Rollcall prüft die Ergebnisse, aber jeden Befehl, der etwas ändert, führen Sie selbst aus.</translation>
+    </message>
+    <message>
+        <source>A rolling upgrade needs two nodes that serve users. Upgrade with downtime instead.</source>
+        <translation>Ein Rolling Upgrade braucht zwei Knoten, die Benutzer bedienen. Führen Sie das Upgrade mit Unterbrechung durch.</translation>
+    </message>
+    <message>
+        <source>If it does not recover, restart only this service. That interrupts its work.</source>
+        <translation>Erholt er sich nicht, starten Sie nur diesen Dienst neu. Das unterbricht seine Arbeit.</translation>
+    </message>
+    <message>
+        <source>{step} The command assumes the bundled PostgreSQL.</source>
+        <translation>{step} Der Befehl setzt das mitgelieferte PostgreSQL voraus.</translation>
+    </message>
+    <message>
+        <source>Its health check waits for the registry, Clair, LDAP and the database. See which of them hangs before you touch Portus.</source>
+        <translation>Die Zustandsprüfung wartet auf Registry, Clair, LDAP und Datenbank. Klären Sie, was davon hängt, bevor Sie an Portus etwas ändern.</translation>
+    </message>
+    <message>
+        <source>a database migration is pending for {nodes}</source>
+        <translation>für {nodes} steht eine Datenbankmigration aus</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot serve some repositories of {instance}</source>
+        <translation>einige Repositorys von {instance} sind über {nodes} nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>migration pending</source>
+        <translation>Migration steht aus</translation>
+    </message>
+    <message>
+        <source>List the migrations that have not run.</source>
+        <translation>Listen Sie die ausstehenden Migrationen auf.</translation>
+    </message>
+    <message>
+        <source>If an upgrade is under way, finish it. Otherwise back up the database, run them on one node, and restart Puma and Sidekiq on all.</source>
+        <translation>Läuft ein Upgrade, schließen Sie es ab. Andernfalls sichern Sie die Datenbank, führen die Migrationen auf einem Knoten aus und starten Puma und Sidekiq überall neu.</translation>
+    </message>
+    <message>
+        <source>See which Gitaly nodes hold the newest copies, and bring those back.</source>
+        <translation>Sehen Sie nach, welche Gitaly-Knoten die neuesten Kopien haben, und bringen Sie diese wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>The registry answers, but with an error, as it does when it cannot read its storage. Check that folder or bucket. The registry&apos;s log and /debug/health on its debug port name the reason.</source>
+        <translation>Die Registry antwortet mit einem Fehler, etwa weil sie ihren Speicher nicht lesen kann. Prüfen Sie den Ordner oder Bucket. Ihr Log und /debug/health auf ihrem Debug-Port nennen den Grund.</translation>
+    </message>
+    <message>
+        <source>Choose the right value of each differing setting, and set it on all nodes of this role. If the nodes have different jobs, give each its role in the cluster file.</source>
+        <translation>Wählen Sie für jede abweichende Einstellung den richtigen Wert, und setzen Sie ihn auf allen Knoten dieser Rolle. Haben die Knoten verschiedene Aufgaben, tragen Sie ihre Rollen in der Clusterdatei ein.</translation>
+    </message>
+    <message>
+        <source>Apply gitlab.rb on each node where you changed it, one at a time. This may restart its services.</source>
+        <translation>Wenden Sie gitlab.rb nacheinander auf jedem Knoten an, auf dem Sie die Datei geändert haben. Dabei können seine Dienste neu starten.</translation>
+    </message>
+    <message>
+        <source>Restart each node where you changed deployment.toml, one at a time.</source>
+        <translation>Starten Sie nacheinander jeden Knoten neu, auf dem Sie deployment.toml geändert haben.</translation>
+    </message>
+    <message>
+        <source>See whether the service runs.
+down, or only seconds of uptime: read its log; run: in gitlab.rb, let port {port} listen on an address that this computer can reach.</source>
+        <translation>Prüfen Sie, ob der Dienst läuft.
+down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port} in gitlab.rb an eine Adresse, die dieser Rechner erreicht.</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, and none was seen without the change</source>
+        <translation>{failed} von {attempts} Versuchen schlugen fehl, und ohne die Änderung wurde keiner beobachtet</translation>
+    </message>
+    <message>
+        <source>reading {file} needs ssh in the cluster file, and rollcall trust</source>
+        <translation>zum Lesen von {file} sind ssh in der Clusterdatei und rollcall trust nötig</translation>
+    </message>
+    <message>
+        <source>{file} is never run, so these lines were not understood: {lines}</source>
+        <translation>{file} wird nie ausgeführt, daher wurden diese Zeilen nicht verstanden: {lines}</translation>
+    </message>
+    <message>
+        <source>reading {file} needs root; give copies to rollcall compare, or allow this without a password: {command}</source>
+        <translation>nur root darf {file} lesen; übergeben Sie Kopien an rollcall compare, oder erlauben Sie dies ohne Passwort: {command}</translation>
+    </message>
+    <message>
+        <source>{file} was not read: {reason}</source>
+        <translation>{file} wurde nicht gelesen: {reason}</translation>
+    </message>
+    <message>
+        <source>Add option httpchk to the backend, and check to each server line.</source>
+        <translation>Ergänzen Sie option httpchk im Backend und check in jeder server-Zeile.</translation>
+    </message>
+    <message>
+        <source>After the restore, on every host</source>
+        <translation>Nach der Wiederherstellung, auf jedem Host</translation>
+    </message>
+    <message>
+        <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
+        <translation>Sind noch welche offen, kann das Upgrade die Datenbank beschädigen, und das Paket prüft das nicht. Führen Sie die Abfrage in jeder GitLab-Datenbank aus, bei einem externen Server mit psql.</translation>
+    </message>
+    <message>
+        <source>Are all background migrations finished, in every database?</source>
+        <translation>Sind in jeder Datenbank alle Hintergrundmigrationen abgeschlossen?</translation>
+    </message>
+    <message>
+        <source>Are all schema migrations applied?</source>
+        <translation>Sind alle Schemamigrationen angewendet?</translation>
+    </message>
+    <message>
+        <source>Are the new archives in /var/opt/gitlab/backups and /etc/gitlab/config_backup copied to another machine?</source>
+        <translation>Sind die neuen Archive aus /var/opt/gitlab/backups und /etc/gitlab/config_backup auf einen anderen Rechner kopiert?</translation>
+    </message>
+    <message>
+        <source>Back up GitLab, upgrade PostgreSQL with gitlab-ctl pg-upgrade, which means downtime, and install the package again.</source>
+        <translation>Sichern Sie GitLab, aktualisieren Sie PostgreSQL mit gitlab-ctl pg-upgrade (mit Ausfallzeit), und installieren Sie das Paket erneut.</translation>
+    </message>
+    <message>
+        <source>Back up the data and the secrets on {nodes}</source>
+        <translation>Daten und Secrets auf {nodes} sichern</translation>
+    </message>
+    <message>
+        <source>Check that no old version runs</source>
+        <translation>Prüfen, dass keine alte Version läuft</translation>
+    </message>
+    <message>
+        <source>Check that the database is running and the disk has room, then install the package again.</source>
+        <translation>Prüfen Sie, ob die Datenbank läuft und genug Speicherplatz frei ist, und installieren Sie das Paket erneut.</translation>
+    </message>
+    <message>
+        <source>Check that the database runs, and read its log. Restarting Portus does not help.</source>
+        <translation>Prüfen Sie, ob die Datenbank läuft, und lesen Sie ihr Log. Ein Neustart von Portus hilft nicht.</translation>
+    </message>
+    <message>
+        <source>Check that {nodes} has rebooted</source>
+        <translation>Neustart des Hosts von {nodes} prüfen</translation>
+    </message>
+    <message>
+        <source>Check the background migrations</source>
+        <translation>Hintergrundmigrationen prüfen</translation>
+    </message>
+    <message>
+        <source>Check the disk of PostgreSQL</source>
+        <translation>Speicherplatz von PostgreSQL prüfen</translation>
+    </message>
+    <message>
+        <source>Check the version of PostgreSQL</source>
+        <translation>Version von PostgreSQL prüfen</translation>
+    </message>
+    <message>
+        <source>Check {nodes}</source>
+        <translation>{nodes} prüfen</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.UseIPAddress is off on {nodes}, so joining the cluster depends on host names</source>
+        <translation>ClusterSettings.UseIPAddress ist auf {nodes} aus, daher hängt der Beitritt zum Cluster von Hostnamen ab</translation>
+    </message>
+    <message>
+        <source>Compare the secrets of {nodes}</source>
+        <translation>Secrets von {nodes} vergleichen</translation>
+    </message>
+    <message>
+        <source>Did the check run, and find nothing?</source>
+        <translation>Lief die Prüfung, ohne etwas zu finden?</translation>
+    </message>
+    <message>
+        <source>Did the download succeed, and is there room for a backup?</source>
+        <translation>War der Download erfolgreich, und ist Platz für eine Sicherung?</translation>
+    </message>
+    <message>
+        <source>Did the other checks pass?</source>
+        <translation>Waren die übrigen Prüfungen erfolgreich?</translation>
+    </message>
+    <message>
+        <source>Does everything work?</source>
+        <translation>Funktioniert alles?</translation>
+    </message>
+    <message>
+        <source>Does it print &quot;New boot&quot;?</source>
+        <translation>Wird „New boot“ ausgegeben?</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {runs}?</source>
+        <translation>Läuft auf {nodes} die Version {runs}?</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {to}?</source>
+        <translation>Läuft auf {nodes} die Version {to}?</translation>
+    </message>
+    <message>
+        <source>Download {to}</source>
+        <translation>{to} herunterladen</translation>
+    </message>
+    <message>
+        <source>Everything that users did since the backup is lost.</source>
+        <translation>Alles, was Benutzer seit der Sicherung getan haben, geht verloren.</translation>
+    </message>
+    <message>
+        <source>First set the image to gitlab/gitlab-{edition}:{to}-{edition}.0 in the Compose file. The container migrates as it starts; do not interrupt it.</source>
+        <translation>Setzen Sie zuerst das Image in der Compose-Datei auf gitlab/gitlab-{edition}:{to}-{edition}.0. Der Container migriert beim Start; unterbrechen Sie ihn nicht.</translation>
+    </message>
+    <message>
+        <source>First undo your changes to auto_migrate and the database address in gitlab.rb.</source>
+        <translation>Nehmen Sie zuerst Ihre Änderungen an auto_migrate und der Datenbankadresse in gitlab.rb zurück.</translation>
+    </message>
+    <message>
+        <source>First, on every host</source>
+        <translation>Zuerst, auf jedem Host</translation>
+    </message>
+    <message>
+        <source>From outside, a restarted service looks like a rebooted host.</source>
+        <translation>Von außen sieht ein neu gestarteter Dienst aus wie ein neu gestarteter Host.</translation>
+    </message>
+    <message>
+        <source>Give the container a readinessProbe that asks the product&apos;s health endpoint.</source>
+        <translation>Geben Sie dem Container eine readinessProbe, die den Health-Endpunkt des Produkts abfragt.</translation>
+    </message>
+    <message>
+        <source>HAProxy does not check the health of {nodes} in the backend {1}</source>
+        <translation>HAProxy prüft den Zustand von {nodes} im Backend {1} nicht</translation>
+    </message>
+    <message>
+        <source>Has {nodes} rebooted?</source>
+        <translation>Wurde der Host von {nodes} neu gestartet?</translation>
+    </message>
+    <message>
+        <source>If Consul, PostgreSQL, PgBouncer, Redis, Gitaly or Praefect run from GitLab&apos;s package elsewhere, bring them to {to} now, one host at a time, as the vendor describes. Upgrade Patroni&apos;s replicas before the leader. Geo is not covered here.</source>
+        <translation>Falls Consul, PostgreSQL, PgBouncer, Redis, Gitaly oder Praefect anderswo aus dem GitLab-Paket laufen, bringen Sie sie jetzt Host für Host auf {to}, wie vom Hersteller beschrieben. Bei Patroni kommen die Replikate vor dem Leader. Geo wird hier nicht behandelt.</translation>
+    </message>
+    <message>
+        <source>In gitlab.rb, set gitlab_rails[&apos;auto_migrate&apos;] to true there, and to false on all other hosts. Point this node at the primary database, bypassing any PgBouncer. Likewise, only the first Praefect node gets praefect[&apos;auto_migrate&apos;].</source>
+        <translation>Setzen Sie gitlab_rails[&apos;auto_migrate&apos;] in gitlab.rb dort auf true und auf allen anderen Hosts auf false. Verbinden Sie diesen Knoten direkt mit der primären Datenbank, ohne PgBouncer. Ebenso erhält nur der erste Praefect-Knoten praefect[&apos;auto_migrate&apos;].</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
+        <translation>Installieren Sie {from} auf jedem Host, spielen Sie das gesicherte /etc/gitlab zurück und stellen Sie die Sicherung auf {nodes} wieder her. Ersetzen Sie ID durch ihren Namen ohne _gitlab_backup.tar. Umgehen Sie dabei PgBouncer.</translation>
+    </message>
+    <message>
+        <source>Install {from} on {nodes} again.</source>
+        <translation>Installieren Sie wieder {from} auf {nodes}.</translation>
+    </message>
+    <message>
+        <source>Is it PostgreSQL {postgres} or later?</source>
+        <translation>Ist es PostgreSQL {postgres} oder neuer?</translation>
+    </message>
+    <message>
+        <source>Is the digest the same on every node?</source>
+        <translation>Ist die Prüfsumme auf jedem Knoten gleich?</translation>
+    </message>
+    <message>
+        <source>Is there room for a copy, or is the database external?</source>
+        <translation>Ist Platz für eine Kopie, oder ist die Datenbank extern?</translation>
+    </message>
+    <message>
+        <source>Is this done, or are there none?</source>
+        <translation>Ist das erledigt, oder gibt es keine?</translation>
+    </message>
+    <message>
+        <source>It must not ask questions. If it installs a new version, it must also restart the service, unless a later step does that.</source>
+        <translation>Er darf keine Rückfragen stellen. Installiert er eine neue Version, muss er auch den Dienst neu starten, sofern das kein späterer Schritt tut.</translation>
+    </message>
+    <message>
+        <source>Its update tool needs a stopped server.</source>
+        <translation>Das Update-Werkzeug setzt einen gestoppten Server voraus.</translation>
+    </message>
+    <message>
+        <source>Let only {nodes} migrate the database</source>
+        <translation>Nur {nodes} die Datenbank migrieren lassen</translation>
+    </message>
+    <message>
+        <source>Let their jobs finish, and tell your users. The downtime begins with the next step.</source>
+        <translation>Lassen Sie deren Jobs zu Ende laufen und informieren Sie Ihre Benutzer. Mit dem nächsten Schritt beginnt die Unterbrechung.</translation>
+    </message>
+    <message>
+        <source>Look for removed settings on {nodes}</source>
+        <translation>Auf {nodes} nach entfallenen Einstellungen suchen</translation>
+    </message>
+    <message>
+        <source>Maintain a single server</source>
+        <translation>Einen einzelnen Server warten</translation>
+    </message>
+    <message>
+        <source>Maintain one server after the other</source>
+        <translation>Einen Server nach dem anderen warten</translation>
+    </message>
+    <message>
+        <source>Make your changes on {nodes}</source>
+        <translation>Ihre Änderungen auf {nodes} vornehmen</translation>
+    </message>
+    <message>
+        <source>No old code may use the database while it is migrated, so do the same on hosts that are not in the cluster file.</source>
+        <translation>Während der Migration darf kein alter Code die Datenbank nutzen. Tun Sie dasselbe daher auf Hosts, die nicht in der Clusterdatei stehen.</translation>
+    </message>
+    <message>
+        <source>No other node stands in for it, so its work stops until it is back.</source>
+        <translation>Kein anderer Knoten springt ein, daher ruht seine Arbeit, bis er zurück ist.</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema. Upgrade any Rails or Sidekiq host that is not in the cluster file now.</source>
+        <translation>Alter Code scheitert am endgültigen Schema. Aktualisieren Sie jetzt alle Rails- und Sidekiq-Hosts, die nicht in der Clusterdatei stehen.</translation>
+    </message>
+    <message>
+        <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
+        <translation>Richten Sie die readinessProbe auf Gateways auf /api/am/gateway/v2/server-startup-healthcheck. Testen Sie das zuerst: Unter 4.3.0 ohne Patches schlägt es immer fehl.</translation>
+    </message>
+    <message>
+        <source>Once every host has the old version</source>
+        <translation>Sobald jeder Host die alte Version hat</translation>
+    </message>
+    <message>
+        <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
+        <translation>Nur das zweite Archiv enthält die Secrets, ohne die sich die wiederhergestellte Datenbank nicht entschlüsseln lässt. Keines enthält den Objektspeicher.</translation>
+    </message>
+    <message>
+        <source>Pause the runners</source>
+        <translation>Runner pausieren</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade in the guide. The package names only the last required stop, and there may be earlier ones.</source>
+        <translation>Planen Sie das Upgrade in der Anleitung. Das Paket nennt nur die letzte nötige Zwischenversion; es kann frühere geben.</translation>
+    </message>
+    <message>
+        <source>Point the livenessProbe at an endpoint that checks only the server itself.</source>
+        <translation>Richten Sie die livenessProbe auf einen Endpunkt, der nur den Server selbst prüft.</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /-/readiness.</source>
+        <translation>Richten Sie die readinessProbe auf /-/readiness.</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /healthz, which waits for the applications.</source>
+        <translation>Richten Sie die readinessProbe auf /healthz, das auf die Anwendungen wartet.</translation>
+    </message>
+    <message>
+        <source>Put ComplianceSettings.Directory on storage that all nodes share.</source>
+        <translation>Legen Sie ComplianceSettings.Directory auf einen Speicher, den alle Knoten teilen.</translation>
+    </message>
+    <message>
+        <source>Reboot {nodes}</source>
+        <translation>Host von {nodes} neu starten</translation>
+    </message>
+    <message>
+        <source>Reconfiguring does not make up for them. Run this in tmux or screen.</source>
+        <translation>Ein reconfigure holt sie nicht nach. Führen Sie dies in tmux oder screen aus.</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
+        <translation>Das reconfigure lädt Gitaly oder Praefect neu, ohne Anfragen zu verlieren; daher starten nur die übrigen Dienste neu.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message>
+        <source>Restore the settings of {nodes}</source>
+        <translation>Einstellungen von {nodes} wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Restore {from} from the backup</source>
+        <translation>{from} aus der Sicherung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push.</source>
+        <translation>Aktivieren Sie pausierte Runner wieder. Testen Sie dann Anmeldung, Klonen und Push.</translation>
+    </message>
+    <message>
+        <source>Resume the runners.</source>
+        <translation>Aktivieren Sie die Runner wieder.</translation>
+    </message>
+    <message>
+        <source>Rollcall waits until you are done, and then checks the node.</source>
+        <translation>Rollcall wartet, bis Sie fertig sind, und prüft dann den Knoten.</translation>
+    </message>
+    <message>
+        <source>Run GitLab&apos;s own checks on {nodes}</source>
+        <translation>GitLabs eigene Prüfungen auf {nodes} ausführen</translation>
+    </message>
+    <message>
+        <source>Run the post-deployment migrations on {nodes}</source>
+        <translation>Post-Deployment-Migrationen auf {nodes} ausführen</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen, and leave the database running. If the migrations time out after an hour, run gitlab-rake db:migrate, then reconfigure and restart.</source>
+        <translation>Führen Sie dies in tmux oder screen aus und lassen Sie die Datenbank laufen. Brechen die Migrationen nach einer Stunde ab, führen Sie gitlab-rake db:migrate aus, dann reconfigure und restart.</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen. With the skip file, the package neither migrates nor restarts, even though it prints &quot;Upgrade complete&quot;.</source>
+        <translation>Führen Sie dies in tmux oder screen aus. Mit der Skip-Datei migriert das Paket nicht und startet nichts neu, obwohl es „Upgrade complete“ meldet.</translation>
+    </message>
+    <message>
+        <source>Run your command on {nodes}</source>
+        <translation>Ihren Befehl auf {nodes} ausführen</translation>
+    </message>
+    <message>
+        <source>See whether the bundled database runs, and check for a full disk.</source>
+        <translation>Prüfen Sie, ob die mitgelieferte Datenbank läuft und ob die Platte voll ist.</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq on {nodes}</source>
+        <translation>Puma und Sidekiq auf {nodes} stoppen</translation>
+    </message>
+    <message>
+        <source>The command notes which boot this is, and the host goes down three seconds later. The service must be enabled at boot.</source>
+        <translation>Der Befehl notiert die Boot-ID, und drei Sekunden später fährt der Host herunter. Der Dienst muss beim Booten automatisch starten.</translation>
+    </message>
+    <message>
+        <source>The command prints only a digest. If they differ, save each /etc/gitlab/gitlab-secrets.json, copy that of the first Rails node to the others, and reconfigure.</source>
+        <translation>Der Befehl gibt nur eine Prüfsumme aus. Bei Abweichungen sichern Sie jede /etc/gitlab/gitlab-secrets.json, kopieren die des ersten Rails-Knotens auf die anderen und führen reconfigure aus.</translation>
+    </message>
+    <message>
+        <source>The guide goes on only if the node is healthy and runs the version that you planned.</source>
+        <translation>Es geht erst weiter, wenn der Knoten in Ordnung ist und die geplante Version ausführt.</translation>
+    </message>
+    <message>
+        <source>Then create the container again from gitlab/gitlab-{edition}:{to}-{edition}.0, with the same volumes and options. It migrates as it starts; do not interrupt it.</source>
+        <translation>Erstellen Sie den Container danach aus gitlab/gitlab-{edition}:{to}-{edition}.0 neu, mit denselben Volumes und Optionen. Er migriert beim Start; unterbrechen Sie ihn nicht.</translation>
+    </message>
+    <message>
+        <source>They test the installation and its secrets, and list pending schema migrations. With advanced search, also run gitlab-rake gitlab:elastic:list_pending_migrations.</source>
+        <translation>Sie testen die Installation samt Secrets und nennen ausstehende Schemamigrationen. Mit erweiterter Suche führen Sie auch gitlab-rake gitlab:elastic:list_pending_migrations aus.</translation>
+    </message>
+    <message>
+        <source>They would stop the upgrade. The check reads the last reconfigure, so reconfigure after you edit gitlab.rb.</source>
+        <translation>Sie würden das Upgrade abbrechen. Die Prüfung liest das letzte reconfigure; führen Sie es also nach Änderungen an gitlab.rb erneut aus.</translation>
+    </message>
+    <message>
+        <source>This also takes down {carries}. The services must be enabled at boot.</source>
+        <translation>Das betrifft auch {carries}. Die Dienste müssen beim Booten automatisch starten.</translation>
+    </message>
+    <message>
+        <source>This package upgrades a bundled PostgreSQL by copying its data, without checking for space.</source>
+        <translation>Dieses Paket aktualisiert ein mitgeliefertes PostgreSQL, indem es dessen Daten kopiert, ohne den Platz zu prüfen.</translation>
+    </message>
+    <message>
+        <source>This shows that it exists for your system, before anything stops.</source>
+        <translation>So zeigt sich, ob es die Version für Ihr System gibt, bevor etwas gestoppt wird.</translation>
+    </message>
+    <message>
+        <source>Try GitLab</source>
+        <translation>GitLab ausprobieren</translation>
+    </message>
+    <message>
+        <source>Turn it on, unless every node can resolve the host names of the others.</source>
+        <translation>Schalten Sie es ein, sofern nicht jeder Knoten die Hostnamen der anderen auflösen kann.</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}</source>
+        <translation>Ihre Änderungen auf {nodes} zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}. Rollcall has no commands for that.</source>
+        <translation>Nehmen Sie Ihre Änderungen auf {nodes} zurück. Rollcall hat dafür keine Befehle.</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, one node at a time</source>
+        <translation>GitLab von {from} auf {to} aktualisieren, Knoten für Knoten</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, with downtime</source>
+        <translation>GitLab von {from} auf {to} aktualisieren, mit Unterbrechung</translation>
+    </message>
+    <message>
+        <source>Upgrade the hosts that are not in the cluster file</source>
+        <translation>Hosts aktualisieren, die nicht in der Clusterdatei stehen</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}</source>
+        <translation>{nodes} auf {to} aktualisieren</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}, and migrate the database</source>
+        <translation>{nodes} auf {to} aktualisieren und die Datenbank migrieren</translation>
+    </message>
+    <message>
+        <source>Users can work, but the next upgrade must wait. This can take days: you can close Rollcall, and resume later.</source>
+        <translation>Benutzer können arbeiten, aber das nächste Upgrade muss warten. Das kann Tage dauern: Sie können Rollcall schließen und später fortfahren.</translation>
+    </message>
+    <message>
+        <source>Wait for the background migrations</source>
+        <translation>Auf die Hintergrundmigrationen warten</translation>
+    </message>
+    <message>
+        <source>compliance reports go to a local disk on {nodes} ({1}), where other nodes cannot read them</source>
+        <translation>Compliance-Berichte landen auf {nodes} auf einem lokalen Datenträger ({1}), wo andere Knoten sie nicht lesen können</translation>
+    </message>
+    <message>
+        <source>pushes and pulls (Portus only tests that its registry answers)</source>
+        <translation>Pushes und Pulls (Portus prüft nur, ob seine Registry antwortet)</translation>
+    </message>
+    <message>
+        <source>some requests fail</source>
+        <translation>einige Anfragen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>the liveness probe ({1}) depends on the database, so an outage there restarts every pod</source>
+        <translation>die Liveness-Probe ({1}) hängt von der Datenbank ab, sodass deren Ausfall alle Pods neu startet</translation>
+    </message>
+    <message>
+        <source>the package refused an upgrade that skips a required stop</source>
+        <translation>das Paket hat ein Upgrade abgelehnt, das eine nötige Zwischenversion überspringt</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because PostgreSQL is too old</source>
+        <translation>das Paket hat das Upgrade abgelehnt, weil PostgreSQL zu alt ist</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because its backup failed</source>
+        <translation>das Paket hat das Upgrade abgelehnt, weil seine Sicherung fehlschlug</translation>
+    </message>
+    <message>
+        <source>the pods have no readiness probe, so they get requests while they start</source>
+        <translation>die Pods haben keine Readiness-Probe und erhalten daher schon beim Start Anfragen</translation>
+    </message>
+    <message>
+        <source>the readiness probe ({1}) can pass before a pod is able to serve</source>
+        <translation>die Readiness-Probe ({1}) kann gelingen, bevor ein Pod Anfragen bedienen kann</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
+        <translation>{to} braucht PostgreSQL {postgres}. Aktualisieren Sie ein mitgeliefertes zuerst, mit Unterbrechung: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20358,6 +21061,26 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>from %1 to</source>
         <translation>von %1 auf</translation>
+    </message>
+    <message>
+        <source>Optional; runs on each node</source>
+        <translation>Optional; läuft auf jedem Knoten</translation>
+    </message>
+    <message>
+        <source>Co&amp;mmand:</source>
+        <translation>&amp;Befehl:</translation>
+    </message>
+    <message>
+        <source>Re&amp;boot</source>
+        <translation>H&amp;ost neu starten</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>New ve&amp;rsion:</source>
+        <translation>Neue Ve&amp;rsion:</translation>
     </message>
 </context>
 <context>

@@ -68,10 +68,6 @@
         <translation>Añada esto a conf/deployment.toml y reinicie. Una lista de usuarios sustituye al admin integrado, por lo que la primera entrada conserva un administrador; omítala si el archivo ya incluye uno. Las versiones antiguas ignoran el último ajuste y permiten escribir a todos los usuarios.</translation>
     </message>
     <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb.</translation>
-    </message>
-    <message>
         <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts. If the console is read-only, set EnableBotAccountCreation in config.json on every node and reload the configuration.
 2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
 3. %1
@@ -80,18 +76,6 @@ Or, after step 1 and mmctl auth login:</source>
 2. En un equipo, añada el bot «rollcall» en Integrations &gt; Bot Accounts y copie su token.
 3. %1
 O bien, tras el paso 1 y mmctl auth login:</translation>
-    </message>
-    <message>
-        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
-        <translation>Inicie el servidor con -DenablePrometheusApi=true. Después abra el puerto 9201 a este equipo.</translation>
-    </message>
-    <message>
-        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Actívelas en Admin &gt; Settings &gt; Metrics and profiling y reinicie GitLab. Añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb.</translation>
-    </message>
-    <message>
-        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
-        <translation>Actívelas en System Console &gt; Environment &gt; Performance Monitoring. Hace falta una licencia Enterprise. Después abra su puerto en cada nodo, pero solo a este equipo, porque no pide credenciales.</translation>
     </message>
     <message>
         <source>Or run this on the container&apos;s host:</source>
@@ -126,6 +110,22 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
         <translation>Las comprobaciones de estado no necesitan token. Con uno, Rollcall también lee los ajustes, los plugins y el registro. Este servidor no tiene licencia, así que solo sirve el token de un System Admin.</translation>
+    </message>
+    <message>
+        <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>En deployment.toml, añada una entrada [[synapse_handlers]] con un nombre y la clase org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Reinicie el servidor con -DenablePrometheusApi=true. Después abra el puerto 9201 a este equipo.</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure.</source>
+        <translation>En cada nodo, añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb, mantenga 127.0.0.0/8 en esa lista y ejecute gitlab-ctl reconfigure.</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure. If metrics are off, turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab.</source>
+        <translation>En cada nodo, añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb, mantenga 127.0.0.0/8 en esa lista y ejecute gitlab-ctl reconfigure. Si las métricas están desactivadas, actívelas en Admin &gt; Settings &gt; Metrics and profiling y reinicie GitLab.</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>Actívelas en System Console &gt; Environment &gt; Performance Monitoring. Hace falta una licencia Entry o Enterprise. Después abra su puerto en cada nodo, pero solo a este equipo, porque no pide credenciales.</translation>
     </message>
 </context>
 <context>
@@ -282,6 +282,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>One Free Mattermost Server</source>
         <translation>Un servidor Mattermost gratuito</translation>
+    </message>
+    <message>
+        <source>GitLab with Gitaly and Sidekiq</source>
+        <translation>GitLab con Gitaly y Sidekiq</translation>
     </message>
 </context>
 <context>
@@ -568,10 +572,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>a node: an object with name and url</source>
         <translation>un nodo: un objeto con name y url</translation>
-    </message>
-    <message>
-        <source>expected no role: only nodes of the product wso2-apim have one</source>
-        <translation>no se esperaba un rol: solo lo tienen los nodos del producto wso2-apim</translation>
     </message>
     <message>
         <source>host:port, with a port from 1 to 65535</source>
@@ -1382,10 +1382,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Igual que el clúster</translation>
     </message>
     <message>
-        <source>Role (WSO2)</source>
-        <translation>Rol (WSO2)</translation>
-    </message>
-    <message>
         <source>Port offset</source>
         <translation>Offset de puertos</translation>
     </message>
@@ -1628,6 +1624,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>a log format of nginx, Apache or HAProxy</source>
         <translation>un formato de registro de nginx, Apache o HAProxy</translation>
+    </message>
+    <message>
+        <source>expected no role: nodes of the product %1 have none</source>
+        <translation>no se esperaba un rol: los nodos del producto %1 no lo tienen</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3021,30 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Once a node is upgraded, its goroutines rise steadily.</source>
         <translation>Al actualizar un nodo, sus goroutines no dejan de aumentar.</translation>
     </message>
+    <message>
+        <source>A background migration has failed</source>
+        <translation>Una migración en segundo plano ha fallado</translation>
+    </message>
+    <message>
+        <source>Users notice nothing, but the guide refuses to upgrade.</source>
+        <translation>Los usuarios no notan nada, pero la guía rechaza la actualización.</translation>
+    </message>
+    <message>
+        <source>A background migration fails after the upgrade</source>
+        <translation>Una migración en segundo plano falla tras actualizar</translation>
+    </message>
+    <message>
+        <source>The guide stops at the last step of the stage.</source>
+        <translation>La guía se detiene en el último paso de la etapa.</translation>
+    </message>
+    <message>
+        <source>Repositories are unavailable</source>
+        <translation>Hay repositorios no disponibles</translation>
+    </message>
+    <message>
+        <source>Praefect has no current copy of three repositories.</source>
+        <translation>Praefect no tiene una copia actual de tres repositorios.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3669,6 +3697,46 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Passwords</source>
         <translation>Contraseñas</translation>
+    </message>
+    <message>
+        <source>Patch or reboot</source>
+        <translation>Parchear o reiniciar el host</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Cambiar</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Deshacer</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Reiniciar</translation>
+    </message>
+    <message>
+        <source>New boot</source>
+        <translation>Nuevo arranque</translation>
+    </message>
+    <message>
+        <source>Migrations</source>
+        <translation>Migraciones</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versiones</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Ajustes</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Secretos</translation>
+    </message>
+    <message>
+        <source>Other hosts</source>
+        <translation>Otros hosts</translation>
     </message>
 </context>
 <context>
@@ -10940,10 +11008,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <translation>No se conoce la suma de comprobación de esta descarga de {to}. Los pasos comprueban la firma del fabricante.</translation>
     </message>
     <message>
-        <source>Before each stage, all background migrations must be finished. Check every database under Admin &gt; Monitoring &gt; Background migrations; the API lists only the newest 20.</source>
-        <translation>Antes de cada etapa deben haber terminado todas las migraciones en segundo plano. Revise cada base de datos en Admin &gt; Monitoring &gt; Background migrations; la API solo muestra las 20 últimas.</translation>
-    </message>
-    <message>
         <source>Is this done?</source>
         <translation>¿Está hecho?</translation>
     </message>
@@ -11228,10 +11292,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
     <message>
         <source>The steps assume that the proxy is nginx. If it is not, set proxy.kind in the cluster file.</source>
         <translation>Los pasos suponen que el proxy es nginx. Si no lo es, defina proxy.kind en el archivo del clúster.</translation>
-    </message>
-    <message>
-        <source>Not restarted, because no other node has the same role: {names}.</source>
-        <translation>Sin reiniciar, porque ningún otro nodo tiene el mismo rol: {names}.</translation>
     </message>
     <message>
         <source>Leave {nodes} running and in the proxy until the other nodes serve again.</source>
@@ -17491,6 +17551,649 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>The backup holds no posts. Check that it is complete.</source>
         <translation>La copia de seguridad no contiene mensajes. Compruebe que esté completa.</translation>
     </message>
+    <message>
+        <source>every node has a running peer of its role</source>
+        <translation>cada nodo tiene otro del mismo rol en marcha</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the data of {nodes} is replicated</source>
+        <translation>se desconoce si los datos de {nodes} están replicados</translation>
+    </message>
+    <message>
+        <source>no node of the same role can take over from {nodes}</source>
+        <translation>ningún nodo del mismo rol puede sustituir a {nodes}</translation>
+    </message>
+    <message>
+        <source>setting {clause}: {why}</source>
+        <translation>ajuste {clause}: {why}</translation>
+    </message>
+    <message>
+        <source>The background migrations are being read.</source>
+        <translation>Se están leyendo las migraciones en segundo plano.</translation>
+    </message>
+    <message>
+        <source>The background migration {name} has failed or is paused, so waiting does not help. Retry or resume it under Admin &gt; Monitoring &gt; Background migrations.</source>
+        <translation>La migración en segundo plano {name} ha fallado o está en pausa, así que esperar no sirve. Reinténtela o reanúdela en Admin &gt; Monitoring &gt; Background migrations.</translation>
+    </message>
+    <message>
+        <source>Background migrations still running: {count}, such as {name}. They need Sidekiq, and can take days.</source>
+        <translation>Migraciones en segundo plano aún en curso: {count}, como {name}. Necesitan Sidekiq y pueden tardar días.</translation>
+    </message>
+    <message>
+        <source>The database lists no unfinished background migration.</source>
+        <translation>La base de datos no muestra ninguna migración en segundo plano sin terminar.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot see whether all background migrations are finished. That needs SELECT on batched_background_migrations, and no separate database for CI.</source>
+        <translation>Rollcall no puede ver si han terminado todas las migraciones en segundo plano. Hace falta SELECT sobre batched_background_migrations y que CI no tenga una base de datos aparte.</translation>
+    </message>
+    <message>
+        <source>Background migrations finished</source>
+        <translation>Migraciones en segundo plano terminadas</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was away, and answers again.</source>
+        <translation>
+            <numerusform>{nodes} dejó de responder y ya responde de nuevo.</numerusform>
+            <numerusform>{nodes} dejaron de responder y ya responden de nuevo.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been seen to go down.</source>
+        <translation>
+            <numerusform>No se ha visto que {nodes} se apagara.</numerusform>
+            <numerusform>No se ha visto que {nodes} se apagaran.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, but should run {wanted}.</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version} en lugar de {wanted}.</numerusform>
+            <numerusform>{nodes} ejecutan {version} en lugar de {wanted}.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The output says: {line}</source>
+        <translation>La salida dice: {line}</translation>
+    </message>
+    <message>
+        <source>The output lacks this line: {line}</source>
+        <translation>En la salida falta esta línea: {line}</translation>
+    </message>
+    <message>
+        <source>Background migrations can go on for days, while users work.</source>
+        <translation>Las migraciones en segundo plano pueden durar días, mientras los usuarios trabajan.</translation>
+    </message>
+    <message>
+        <source>Rollcall guides the way back, but you must undo your own changes.</source>
+        <translation>Rollcall guía la reversión, pero usted debe deshacer sus propios cambios.</translation>
+    </message>
+    <message>
+        <source>From step {number} on, the only way back is to restore the backup, which loses all changes since.</source>
+        <translation>Desde el paso {number}, solo se puede volver restaurando la copia de seguridad, y se pierden los cambios posteriores.</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. Begin with {option}.</source>
+        <translation>Cada etapa es una actualización aparte. Empiece con {option}.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one), but the server runs {seen}. Upgrade it first.</source>
+        <translation>{release} necesita {software} {major} ({version} si no es el incluido), pero el servidor ejecuta {seen}. Actualícelo primero.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one). Check which version you run.</source>
+        <translation>{release} necesita {software} {major} ({version} si no es el incluido). Compruebe qué versión usa.</translation>
+    </message>
+    <message>
+        <source>Left out, because they belong to another product: {names}.</source>
+        <translation>Se omiten porque pertenecen a otro producto: {names}.</translation>
+    </message>
+    <message>
+        <source>Not restarted, because no other node stands in for them: {names}. Name one to restart it with downtime.</source>
+        <translation>No se reinician porque ningún otro nodo los sustituye: {names}. Indique uno para reiniciarlo con interrupción.</translation>
+    </message>
+    <message>
+        <source>The nodes cannot go straight to {to} one by one. Plan an upgrade to see why.</source>
+        <translation>Los nodos no pueden pasar directamente a {to} uno por uno. Planifique una actualización para ver el motivo.</translation>
+    </message>
+    <message>
+        <source>Maintenance makes no backup and checks no migrations. A guided upgrade to {to} does both.</source>
+        <translation>El mantenimiento no hace copia de seguridad ni comprueba las migraciones. Una actualización guiada a {to} hace ambas cosas.</translation>
+    </message>
+    <message>
+        <source>Starting a new version before its migrations would empty the database. Stop all nodes, make a backup and migrate by hand.</source>
+        <translation>Iniciar una versión nueva antes de sus migraciones vaciaría la base de datos. Detenga todos los nodos, haga una copia de seguridad y migre a mano.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}, and more than the node runs on these hosts: {shared}.</source>
+        <translation>Cuente con una interrupción: ningún otro nodo sustituye a {alone}, y estos hosts alojan algo más que el nodo: {shared}.</translation>
+    </message>
+    <message>
+        <source>Expect downtime, because more than the node runs on these hosts: {shared}.</source>
+        <translation>Cuente con una interrupción, porque estos hosts alojan algo más que el nodo: {shared}.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}.</source>
+        <translation>Cuente con una interrupción: ningún otro nodo sustituye a {alone}.</translation>
+    </message>
+    <message>
+        <source>These steps follow the vendor&apos;s documents and have not been tried on a real {product}. Rollcall checks the results, but you run every command that changes something.</source>
+        <translation>Estos pasos siguen la documentación del fabricante y no se han probado en un {product} real. Rollcall comprueba los resultados, pero usted ejecuta cada comando que cambia algo.</translation>
+    </message>
+    <message>
+        <source>A rolling upgrade needs two nodes that serve users. Upgrade with downtime instead.</source>
+        <translation>Una actualización gradual necesita dos nodos que atiendan a usuarios. Actualice con interrupción.</translation>
+    </message>
+    <message>
+        <source>If it does not recover, restart only this service. That interrupts its work.</source>
+        <translation>Si no se recupera, reinicie solo este servicio. Eso interrumpe su trabajo.</translation>
+    </message>
+    <message>
+        <source>{step} The command assumes the bundled PostgreSQL.</source>
+        <translation>{step} El comando presupone el PostgreSQL incluido.</translation>
+    </message>
+    <message>
+        <source>Its health check waits for the registry, Clair, LDAP and the database. See which of them hangs before you touch Portus.</source>
+        <translation>Su comprobación de estado espera al registro, a Clair, a LDAP y a la base de datos. Vea cuál está bloqueado antes de tocar Portus.</translation>
+    </message>
+    <message>
+        <source>a database migration is pending for {nodes}</source>
+        <translation>hay una migración de la base de datos pendiente para {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot serve some repositories of {instance}</source>
+        <translation>algunos repositorios de {instance} no están disponibles en {nodes}</translation>
+    </message>
+    <message>
+        <source>migration pending</source>
+        <translation>migración pendiente</translation>
+    </message>
+    <message>
+        <source>List the migrations that have not run.</source>
+        <translation>Liste las migraciones que no se han ejecutado.</translation>
+    </message>
+    <message>
+        <source>If an upgrade is under way, finish it. Otherwise back up the database, run them on one node, and restart Puma and Sidekiq on all.</source>
+        <translation>Si hay una actualización en curso, termínela. Si no, haga una copia de la base de datos, ejecútelas en un nodo y reinicie Puma y Sidekiq en todos.</translation>
+    </message>
+    <message>
+        <source>See which Gitaly nodes hold the newest copies, and bring those back.</source>
+        <translation>Vea qué nodos de Gitaly tienen las copias más recientes y restablézcalos.</translation>
+    </message>
+    <message>
+        <source>The registry answers, but with an error, as it does when it cannot read its storage. Check that folder or bucket. The registry&apos;s log and /debug/health on its debug port name the reason.</source>
+        <translation>El registro responde con un error, como cuando no puede leer su almacenamiento. Revise esa carpeta o ese bucket. Su log y /debug/health en su puerto de depuración indican el motivo.</translation>
+    </message>
+    <message>
+        <source>Choose the right value of each differing setting, and set it on all nodes of this role. If the nodes have different jobs, give each its role in the cluster file.</source>
+        <translation>Elija el valor correcto de cada ajuste que difiere y aplíquelo en todos los nodos de este rol. Si los nodos tienen funciones distintas, indique el rol de cada uno en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Apply gitlab.rb on each node where you changed it, one at a time. This may restart its services.</source>
+        <translation>Aplique gitlab.rb en cada nodo donde lo cambió, de uno en uno. Sus servicios pueden reiniciarse.</translation>
+    </message>
+    <message>
+        <source>Restart each node where you changed deployment.toml, one at a time.</source>
+        <translation>Reinicie, de uno en uno, los nodos donde cambió deployment.toml.</translation>
+    </message>
+    <message>
+        <source>See whether the service runs.
+down, or only seconds of uptime: read its log; run: in gitlab.rb, let port {port} listen on an address that this computer can reach.</source>
+        <translation>Compruebe si el servicio está en marcha.
+down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el puerto {port} en una dirección accesible desde este equipo.</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, and none was seen without the change</source>
+        <translation>fallaron {failed} de {attempts} intentos, y no se observó ninguno sin el cambio</translation>
+    </message>
+    <message>
+        <source>reading {file} needs ssh in the cluster file, and rollcall trust</source>
+        <translation>para leer {file} hacen falta ssh en el archivo del clúster y rollcall trust</translation>
+    </message>
+    <message>
+        <source>{file} is never run, so these lines were not understood: {lines}</source>
+        <translation>{file} nunca se ejecuta, por lo que no se entendieron estas líneas: {lines}</translation>
+    </message>
+    <message>
+        <source>reading {file} needs root; give copies to rollcall compare, or allow this without a password: {command}</source>
+        <translation>solo root puede leer {file}; pase copias a rollcall compare o permita esto sin contraseña: {command}</translation>
+    </message>
+    <message>
+        <source>{file} was not read: {reason}</source>
+        <translation>no se leyó {file}: {reason}</translation>
+    </message>
+    <message>
+        <source>Add option httpchk to the backend, and check to each server line.</source>
+        <translation>Añada option httpchk al backend y check a cada línea server.</translation>
+    </message>
+    <message>
+        <source>After the restore, on every host</source>
+        <translation>Tras restaurar, en cada host</translation>
+    </message>
+    <message>
+        <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
+        <translation>Actualizar sin que terminen puede dañar la base de datos, y el paquete no lo comprueba. Ejecute la consulta en cada base de datos de GitLab; en un servidor externo, use psql.</translation>
+    </message>
+    <message>
+        <source>Are all background migrations finished, in every database?</source>
+        <translation>¿Han terminado todas las migraciones en segundo plano, en cada base de datos?</translation>
+    </message>
+    <message>
+        <source>Are all schema migrations applied?</source>
+        <translation>¿Están aplicadas todas las migraciones del esquema?</translation>
+    </message>
+    <message>
+        <source>Are the new archives in /var/opt/gitlab/backups and /etc/gitlab/config_backup copied to another machine?</source>
+        <translation>¿Se han copiado a otra máquina los nuevos archivos de /var/opt/gitlab/backups y /etc/gitlab/config_backup?</translation>
+    </message>
+    <message>
+        <source>Back up GitLab, upgrade PostgreSQL with gitlab-ctl pg-upgrade, which means downtime, and install the package again.</source>
+        <translation>Haga una copia de seguridad de GitLab, actualice PostgreSQL con gitlab-ctl pg-upgrade, lo que interrumpe el servicio, y vuelva a instalar el paquete.</translation>
+    </message>
+    <message>
+        <source>Back up the data and the secrets on {nodes}</source>
+        <translation>Respaldar los datos y los secretos en {nodes}</translation>
+    </message>
+    <message>
+        <source>Check that no old version runs</source>
+        <translation>Comprobar que no se ejecuta ninguna versión anterior</translation>
+    </message>
+    <message>
+        <source>Check that the database is running and the disk has room, then install the package again.</source>
+        <translation>Compruebe que la base de datos funciona y que hay espacio en el disco, y vuelva a instalar el paquete.</translation>
+    </message>
+    <message>
+        <source>Check that the database runs, and read its log. Restarting Portus does not help.</source>
+        <translation>Compruebe que la base de datos está en marcha y lea su registro. Reiniciar Portus no sirve.</translation>
+    </message>
+    <message>
+        <source>Check that {nodes} has rebooted</source>
+        <translation>Comprobar que {nodes} se ha reiniciado</translation>
+    </message>
+    <message>
+        <source>Check the background migrations</source>
+        <translation>Comprobar las migraciones en segundo plano</translation>
+    </message>
+    <message>
+        <source>Check the disk of PostgreSQL</source>
+        <translation>Comprobar el disco de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Check the version of PostgreSQL</source>
+        <translation>Comprobar la versión de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Check {nodes}</source>
+        <translation>Comprobar {nodes}</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.UseIPAddress is off on {nodes}, so joining the cluster depends on host names</source>
+        <translation>ClusterSettings.UseIPAddress está desactivado en {nodes}, así que unirse al clúster depende de los nombres de host</translation>
+    </message>
+    <message>
+        <source>Compare the secrets of {nodes}</source>
+        <translation>Comparar los secretos de {nodes}</translation>
+    </message>
+    <message>
+        <source>Did the check run, and find nothing?</source>
+        <translation>¿Se ejecutó la comprobación sin encontrar nada?</translation>
+    </message>
+    <message>
+        <source>Did the download succeed, and is there room for a backup?</source>
+        <translation>¿Funcionó la descarga y hay espacio para una copia de seguridad?</translation>
+    </message>
+    <message>
+        <source>Did the other checks pass?</source>
+        <translation>¿Se superaron las demás comprobaciones?</translation>
+    </message>
+    <message>
+        <source>Does everything work?</source>
+        <translation>¿Funciona todo?</translation>
+    </message>
+    <message>
+        <source>Does it print &quot;New boot&quot;?</source>
+        <translation>¿Muestra «New boot»?</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {runs}?</source>
+        <translation>¿Ejecuta {nodes} la versión {runs}?</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {to}?</source>
+        <translation>¿Ejecuta {nodes} la versión {to}?</translation>
+    </message>
+    <message>
+        <source>Download {to}</source>
+        <translation>Descargar {to}</translation>
+    </message>
+    <message>
+        <source>Everything that users did since the backup is lost.</source>
+        <translation>Se pierde todo lo que hicieron los usuarios desde la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>First set the image to gitlab/gitlab-{edition}:{to}-{edition}.0 in the Compose file. The container migrates as it starts; do not interrupt it.</source>
+        <translation>Primero cambie la imagen a gitlab/gitlab-{edition}:{to}-{edition}.0 en el archivo de Compose. El contenedor migra al arrancar; no lo interrumpa.</translation>
+    </message>
+    <message>
+        <source>First undo your changes to auto_migrate and the database address in gitlab.rb.</source>
+        <translation>Primero deshaga en gitlab.rb sus cambios de auto_migrate y de la dirección de la base de datos.</translation>
+    </message>
+    <message>
+        <source>First, on every host</source>
+        <translation>Primero, en cada host</translation>
+    </message>
+    <message>
+        <source>From outside, a restarted service looks like a rebooted host.</source>
+        <translation>Desde fuera, un servicio reiniciado no se distingue de un host reiniciado.</translation>
+    </message>
+    <message>
+        <source>Give the container a readinessProbe that asks the product&apos;s health endpoint.</source>
+        <translation>Añada al contenedor una readinessProbe que consulte el endpoint de estado del producto.</translation>
+    </message>
+    <message>
+        <source>HAProxy does not check the health of {nodes} in the backend {1}</source>
+        <translation>HAProxy no comprueba el estado de {nodes} en el backend {1}</translation>
+    </message>
+    <message>
+        <source>Has {nodes} rebooted?</source>
+        <translation>¿Se ha reiniciado el host de {nodes}?</translation>
+    </message>
+    <message>
+        <source>If Consul, PostgreSQL, PgBouncer, Redis, Gitaly or Praefect run from GitLab&apos;s package elsewhere, bring them to {to} now, one host at a time, as the vendor describes. Upgrade Patroni&apos;s replicas before the leader. Geo is not covered here.</source>
+        <translation>Si Consul, PostgreSQL, PgBouncer, Redis, Gitaly o Praefect se ejecutan en otro lugar con el paquete de GitLab, llévelos ahora a {to}, host por host, como describe el fabricante. Actualice las réplicas de Patroni antes que el líder. Geo no se trata aquí.</translation>
+    </message>
+    <message>
+        <source>In gitlab.rb, set gitlab_rails[&apos;auto_migrate&apos;] to true there, and to false on all other hosts. Point this node at the primary database, bypassing any PgBouncer. Likewise, only the first Praefect node gets praefect[&apos;auto_migrate&apos;].</source>
+        <translation>En gitlab.rb, ponga gitlab_rails[&apos;auto_migrate&apos;] en true allí y en false en los demás hosts. Conecte este nodo a la base de datos primaria, sin PgBouncer. Igualmente, solo el primer nodo de Praefect lleva praefect[&apos;auto_migrate&apos;].</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
+        <translation>Instale {from} en cada host, reponga el /etc/gitlab guardado y restaure la copia en {nodes}. Sustituya ID por su nombre, sin _gitlab_backup.tar. No pase por PgBouncer.</translation>
+    </message>
+    <message>
+        <source>Install {from} on {nodes} again.</source>
+        <translation>Vuelva a instalar {from} en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Is it PostgreSQL {postgres} or later?</source>
+        <translation>¿Es PostgreSQL {postgres} o posterior?</translation>
+    </message>
+    <message>
+        <source>Is the digest the same on every node?</source>
+        <translation>¿Es igual el hash en todos los nodos?</translation>
+    </message>
+    <message>
+        <source>Is there room for a copy, or is the database external?</source>
+        <translation>¿Hay espacio para una copia, o la base de datos es externa?</translation>
+    </message>
+    <message>
+        <source>Is this done, or are there none?</source>
+        <translation>¿Está hecho, o no hay ninguno?</translation>
+    </message>
+    <message>
+        <source>It must not ask questions. If it installs a new version, it must also restart the service, unless a later step does that.</source>
+        <translation>No debe hacer preguntas. Si instala una versión nueva, también debe reiniciar el servicio, salvo que lo haga un paso posterior.</translation>
+    </message>
+    <message>
+        <source>Its update tool needs a stopped server.</source>
+        <translation>Su herramienta de actualización requiere que el servidor esté detenido.</translation>
+    </message>
+    <message>
+        <source>Let only {nodes} migrate the database</source>
+        <translation>Dejar que solo {nodes} migre la base de datos</translation>
+    </message>
+    <message>
+        <source>Let their jobs finish, and tell your users. The downtime begins with the next step.</source>
+        <translation>Deje que terminen sus trabajos y avise a los usuarios. La interrupción empieza en el paso siguiente.</translation>
+    </message>
+    <message>
+        <source>Look for removed settings on {nodes}</source>
+        <translation>Buscar ajustes eliminados en {nodes}</translation>
+    </message>
+    <message>
+        <source>Maintain a single server</source>
+        <translation>Mantenimiento de un solo servidor</translation>
+    </message>
+    <message>
+        <source>Maintain one server after the other</source>
+        <translation>Mantenimiento de los servidores uno por uno</translation>
+    </message>
+    <message>
+        <source>Make your changes on {nodes}</source>
+        <translation>Hacer sus cambios en {nodes}</translation>
+    </message>
+    <message>
+        <source>No old code may use the database while it is migrated, so do the same on hosts that are not in the cluster file.</source>
+        <translation>Ningún código antiguo debe usar la base de datos mientras se migra; haga lo mismo en los hosts que no están en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>No other node stands in for it, so its work stops until it is back.</source>
+        <translation>Ningún otro nodo lo sustituye, así que su trabajo se detiene hasta que vuelva.</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema. Upgrade any Rails or Sidekiq host that is not in the cluster file now.</source>
+        <translation>El código antiguo falla con el esquema final. Actualice ahora los hosts de Rails o Sidekiq que no estén en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
+        <translation>En los gateways, apunte la readinessProbe a /api/am/gateway/v2/server-startup-healthcheck. Pruébelo antes: siempre falla en 4.3.0 sin parches.</translation>
+    </message>
+    <message>
+        <source>Once every host has the old version</source>
+        <translation>Cuando todos los hosts tengan la versión anterior</translation>
+    </message>
+    <message>
+        <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
+        <translation>Solo el segundo archivo contiene los secretos, sin los que no se puede descifrar la base de datos restaurada. Ninguno incluye el almacenamiento de objetos.</translation>
+    </message>
+    <message>
+        <source>Pause the runners</source>
+        <translation>Pausar los runners</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade in the guide. The package names only the last required stop, and there may be earlier ones.</source>
+        <translation>Planifique la actualización en la guía. El paquete solo indica la última versión intermedia obligatoria, y puede haber otras anteriores.</translation>
+    </message>
+    <message>
+        <source>Point the livenessProbe at an endpoint that checks only the server itself.</source>
+        <translation>Apunte la livenessProbe a un endpoint que solo compruebe el propio servidor.</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /-/readiness.</source>
+        <translation>Apunte la readinessProbe a /-/readiness.</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /healthz, which waits for the applications.</source>
+        <translation>Apunte la readinessProbe a /healthz, que espera a las aplicaciones.</translation>
+    </message>
+    <message>
+        <source>Put ComplianceSettings.Directory on storage that all nodes share.</source>
+        <translation>Ponga ComplianceSettings.Directory en un almacenamiento compartido por todos los nodos.</translation>
+    </message>
+    <message>
+        <source>Reboot {nodes}</source>
+        <translation>Reiniciar el host de {nodes}</translation>
+    </message>
+    <message>
+        <source>Reconfiguring does not make up for them. Run this in tmux or screen.</source>
+        <translation>Reconfigurar no las aplica. Ejecute esto en tmux o screen.</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
+        <translation>Reconfigurar recarga Gitaly o Praefect sin perder solicitudes, por lo que solo se reinician los demás servicios.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Solicitudes</translation>
+    </message>
+    <message>
+        <source>Restore the settings of {nodes}</source>
+        <translation>Restablecer los ajustes de {nodes}</translation>
+    </message>
+    <message>
+        <source>Restore {from} from the backup</source>
+        <translation>Restaurar {from} desde la copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push.</source>
+        <translation>Reanude los runners en pausa. Luego inicie sesión, clone y haga un push.</translation>
+    </message>
+    <message>
+        <source>Resume the runners.</source>
+        <translation>Reanude los runners.</translation>
+    </message>
+    <message>
+        <source>Rollcall waits until you are done, and then checks the node.</source>
+        <translation>Rollcall espera a que termine y luego comprueba el nodo.</translation>
+    </message>
+    <message>
+        <source>Run GitLab&apos;s own checks on {nodes}</source>
+        <translation>Ejecutar las comprobaciones de GitLab en {nodes}</translation>
+    </message>
+    <message>
+        <source>Run the post-deployment migrations on {nodes}</source>
+        <translation>Ejecutar las migraciones posteriores al despliegue en {nodes}</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen, and leave the database running. If the migrations time out after an hour, run gitlab-rake db:migrate, then reconfigure and restart.</source>
+        <translation>Ejecute esto en tmux o screen y deje la base de datos en marcha. Si las migraciones se cortan tras una hora, ejecute gitlab-rake db:migrate, reconfigure y reinicie.</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen. With the skip file, the package neither migrates nor restarts, even though it prints &quot;Upgrade complete&quot;.</source>
+        <translation>Ejecute esto en tmux o screen. Con el archivo skip, el paquete no migra ni reinicia, aunque muestre «Upgrade complete».</translation>
+    </message>
+    <message>
+        <source>Run your command on {nodes}</source>
+        <translation>Ejecutar su comando en {nodes}</translation>
+    </message>
+    <message>
+        <source>See whether the bundled database runs, and check for a full disk.</source>
+        <translation>Compruebe si la base de datos incluida está en marcha y si el disco está lleno.</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq on {nodes}</source>
+        <translation>Detener Puma y Sidekiq en {nodes}</translation>
+    </message>
+    <message>
+        <source>The command notes which boot this is, and the host goes down three seconds later. The service must be enabled at boot.</source>
+        <translation>El comando anota el ID de arranque y el host se apaga tres segundos después. El servicio debe iniciarse al arrancar.</translation>
+    </message>
+    <message>
+        <source>The command prints only a digest. If they differ, save each /etc/gitlab/gitlab-secrets.json, copy that of the first Rails node to the others, and reconfigure.</source>
+        <translation>El comando solo muestra un hash. Si difieren, guarde cada /etc/gitlab/gitlab-secrets.json, copie el del primer nodo de Rails a los demás y reconfigure.</translation>
+    </message>
+    <message>
+        <source>The guide goes on only if the node is healthy and runs the version that you planned.</source>
+        <translation>La guía solo continúa si el nodo funciona bien y ejecuta la versión prevista.</translation>
+    </message>
+    <message>
+        <source>Then create the container again from gitlab/gitlab-{edition}:{to}-{edition}.0, with the same volumes and options. It migrates as it starts; do not interrupt it.</source>
+        <translation>Después vuelva a crear el contenedor desde gitlab/gitlab-{edition}:{to}-{edition}.0, con los mismos volúmenes y opciones. Migra al arrancar; no lo interrumpa.</translation>
+    </message>
+    <message>
+        <source>They test the installation and its secrets, and list pending schema migrations. With advanced search, also run gitlab-rake gitlab:elastic:list_pending_migrations.</source>
+        <translation>Revisan la instalación y sus secretos, y muestran las migraciones pendientes del esquema. Con búsqueda avanzada, ejecute también gitlab-rake gitlab:elastic:list_pending_migrations.</translation>
+    </message>
+    <message>
+        <source>They would stop the upgrade. The check reads the last reconfigure, so reconfigure after you edit gitlab.rb.</source>
+        <translation>Detendrían la actualización. La comprobación lee la última reconfiguración, así que reconfigure tras editar gitlab.rb.</translation>
+    </message>
+    <message>
+        <source>This also takes down {carries}. The services must be enabled at boot.</source>
+        <translation>Esto también detiene {carries}. Los servicios deben iniciarse al arrancar.</translation>
+    </message>
+    <message>
+        <source>This package upgrades a bundled PostgreSQL by copying its data, without checking for space.</source>
+        <translation>Este paquete actualiza el PostgreSQL incluido copiando sus datos, sin comprobar el espacio.</translation>
+    </message>
+    <message>
+        <source>This shows that it exists for your system, before anything stops.</source>
+        <translation>Así se ve que existe para su sistema, antes de detener nada.</translation>
+    </message>
+    <message>
+        <source>Try GitLab</source>
+        <translation>Probar GitLab</translation>
+    </message>
+    <message>
+        <source>Turn it on, unless every node can resolve the host names of the others.</source>
+        <translation>Actívelo, salvo que cada nodo pueda resolver los nombres de host de los demás.</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}</source>
+        <translation>Deshacer sus cambios en {nodes}</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}. Rollcall has no commands for that.</source>
+        <translation>Deshaga sus cambios en {nodes}. Rollcall no tiene comandos para ello.</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, one node at a time</source>
+        <translation>Actualizar GitLab de {from} a {to}, nodo por nodo</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, with downtime</source>
+        <translation>Actualizar GitLab de {from} a {to}, con interrupción</translation>
+    </message>
+    <message>
+        <source>Upgrade the hosts that are not in the cluster file</source>
+        <translation>Actualizar los hosts que no están en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}</source>
+        <translation>Actualizar {nodes} a {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}, and migrate the database</source>
+        <translation>Actualizar {nodes} a {to} y migrar la base de datos</translation>
+    </message>
+    <message>
+        <source>Users can work, but the next upgrade must wait. This can take days: you can close Rollcall, and resume later.</source>
+        <translation>Los usuarios pueden trabajar, pero la siguiente actualización debe esperar. Puede tardar días: puede cerrar Rollcall y continuar más tarde.</translation>
+    </message>
+    <message>
+        <source>Wait for the background migrations</source>
+        <translation>Esperar a las migraciones en segundo plano</translation>
+    </message>
+    <message>
+        <source>compliance reports go to a local disk on {nodes} ({1}), where other nodes cannot read them</source>
+        <translation>los informes de cumplimiento se guardan en un disco local de {nodes} ({1}), donde otros nodos no pueden leerlos</translation>
+    </message>
+    <message>
+        <source>pushes and pulls (Portus only tests that its registry answers)</source>
+        <translation>subidas y descargas (Portus solo comprueba que su registro responde)</translation>
+    </message>
+    <message>
+        <source>some requests fail</source>
+        <translation>algunas solicitudes fallan</translation>
+    </message>
+    <message>
+        <source>the liveness probe ({1}) depends on the database, so an outage there restarts every pod</source>
+        <translation>la sonda de liveness ({1}) depende de la base de datos, así que una caída de esta reinicia todos los pods</translation>
+    </message>
+    <message>
+        <source>the package refused an upgrade that skips a required stop</source>
+        <translation>el paquete rechazó una actualización que omite una versión intermedia obligatoria</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because PostgreSQL is too old</source>
+        <translation>el paquete rechazó la actualización porque PostgreSQL es demasiado antiguo</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because its backup failed</source>
+        <translation>el paquete rechazó la actualización porque falló su copia de seguridad</translation>
+    </message>
+    <message>
+        <source>the pods have no readiness probe, so they get requests while they start</source>
+        <translation>los pods no tienen sonda de readiness, así que reciben solicitudes mientras arrancan</translation>
+    </message>
+    <message>
+        <source>the readiness probe ({1}) can pass before a pod is able to serve</source>
+        <translation>la sonda de readiness ({1}) puede superarse antes de que un pod pueda atender solicitudes</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
+        <translation>{to} necesita PostgreSQL {postgres}. Si es el incluido, actualícelo antes, con interrupción: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20358,6 +21061,26 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>from %1 to</source>
         <translation>de %1 a</translation>
+    </message>
+    <message>
+        <source>Optional; runs on each node</source>
+        <translation>Opcional; se ejecuta en cada nodo</translation>
+    </message>
+    <message>
+        <source>Co&amp;mmand:</source>
+        <translation>&amp;Comando:</translation>
+    </message>
+    <message>
+        <source>Re&amp;boot</source>
+        <translation>Reiniciar el &amp;host</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Sin cambios</translation>
+    </message>
+    <message>
+        <source>New ve&amp;rsion:</source>
+        <translation>N&amp;ueva versión:</translation>
     </message>
 </context>
 <context>

@@ -68,10 +68,6 @@
         <translation>Ajoutez ceci à conf/deployment.toml et redémarrez. Une liste d’utilisateurs remplace le compte admin intégré&#xa0;; la première entrée conserve donc un administrateur. Omettez-la si le fichier en contient déjà un. Les anciennes versions ignorent le dernier paramètre et laissent tout utilisateur écrire.</translation>
     </message>
     <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Ajoutez l’adresse de cet ordinateur à gitlab_rails[&apos;monitoring_whitelist&apos;] dans gitlab.rb.</translation>
-    </message>
-    <message>
         <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts. If the console is read-only, set EnableBotAccountCreation in config.json on every node and reload the configuration.
 2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
 3. %1
@@ -80,18 +76,6 @@ Or, after step 1 and mmctl auth login:</source>
 2. Dans une équipe, ajoutez le bot « rollcall » sous Integrations &gt; Bot Accounts et copiez son jeton.
 3. %1
 Ou, après l’étape 1 et mmctl auth login :</translation>
-    </message>
-    <message>
-        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
-        <translation>Démarrez le serveur avec -DenablePrometheusApi=true. Ouvrez ensuite le port 9201 à cet ordinateur.</translation>
-    </message>
-    <message>
-        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Activez-les dans Admin &gt; Settings &gt; Metrics and profiling, puis redémarrez GitLab. Ajoutez l’adresse de cet ordinateur à gitlab_rails[&quot;monitoring_whitelist&quot;] dans gitlab.rb.</translation>
-    </message>
-    <message>
-        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
-        <translation>Activez-les dans System Console &gt; Environment &gt; Performance Monitoring. Il faut une licence Enterprise. Ouvrez ensuite leur port sur chaque nœud, mais à ce seul ordinateur, car il ne demande aucune authentification.</translation>
     </message>
     <message>
         <source>Or run this on the container&apos;s host:</source>
@@ -126,6 +110,22 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
         <translation>Les contrôles de santé n’exigent aucun jeton. Avec un jeton, Rollcall lit aussi les paramètres, les plugins et le journal. Ce serveur n’a pas de licence ; seul le jeton d’un System Admin fonctionne.</translation>
+    </message>
+    <message>
+        <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>Dans deployment.toml, ajoutez une entrée [[synapse_handlers]] avec un nom et la classe org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Redémarrez le serveur avec -DenablePrometheusApi=true. Ouvrez ensuite le port 9201 à cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure.</source>
+        <translation>Sur chaque nœud, ajoutez l’adresse de cet ordinateur à gitlab_rails[&quot;monitoring_whitelist&quot;] dans gitlab.rb, gardez 127.0.0.0/8 dans cette liste, puis lancez gitlab-ctl reconfigure.</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure. If metrics are off, turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab.</source>
+        <translation>Sur chaque nœud, ajoutez l’adresse de cet ordinateur à gitlab_rails[&quot;monitoring_whitelist&quot;] dans gitlab.rb, gardez 127.0.0.0/8 dans cette liste, puis lancez gitlab-ctl reconfigure. Si les métriques sont désactivées, activez-les dans Admin &gt; Settings &gt; Metrics and profiling, puis redémarrez GitLab.</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>Activez-les dans System Console &gt; Environment &gt; Performance Monitoring. Il faut une licence Entry ou Enterprise. Ouvrez ensuite leur port sur chaque nœud, mais à ce seul ordinateur, car il ne demande aucune authentification.</translation>
     </message>
 </context>
 <context>
@@ -282,6 +282,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>One Free Mattermost Server</source>
         <translation>Un serveur Mattermost gratuit</translation>
+    </message>
+    <message>
+        <source>GitLab with Gitaly and Sidekiq</source>
+        <translation>GitLab avec Gitaly et Sidekiq</translation>
     </message>
 </context>
 <context>
@@ -568,10 +572,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>a node: an object with name and url</source>
         <translation>un nœud&#xa0;: un objet avec name et url</translation>
-    </message>
-    <message>
-        <source>expected no role: only nodes of the product wso2-apim have one</source>
-        <translation>rôle inattendu&#xa0;: seuls les nœuds du produit wso2-apim en ont un</translation>
     </message>
     <message>
         <source>host:port, with a port from 1 to 65535</source>
@@ -1382,10 +1382,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Comme le cluster</translation>
     </message>
     <message>
-        <source>Role (WSO2)</source>
-        <translation>Rôle (WSO2)</translation>
-    </message>
-    <message>
         <source>Port offset</source>
         <translation>Décalage des ports</translation>
     </message>
@@ -1628,6 +1624,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>a log format of nginx, Apache or HAProxy</source>
         <translation>un format de journal de nginx, Apache ou HAProxy</translation>
+    </message>
+    <message>
+        <source>expected no role: nodes of the product %1 have none</source>
+        <translation>rôle inattendu&#xa0;: les nœuds du produit %1 n’en ont pas</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rôle</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3021,30 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Once a node is upgraded, its goroutines rise steadily.</source>
         <translation>Dès qu’un nœud est mis à niveau, ses goroutines augmentent sans cesse.</translation>
     </message>
+    <message>
+        <source>A background migration has failed</source>
+        <translation>Une migration en arrière-plan a échoué</translation>
+    </message>
+    <message>
+        <source>Users notice nothing, but the guide refuses to upgrade.</source>
+        <translation>Les utilisateurs ne remarquent rien, mais le guide refuse la mise à niveau.</translation>
+    </message>
+    <message>
+        <source>A background migration fails after the upgrade</source>
+        <translation>Une migration en arrière-plan échoue après la mise à niveau</translation>
+    </message>
+    <message>
+        <source>The guide stops at the last step of the stage.</source>
+        <translation>Le guide s’arrête à la dernière étape du palier.</translation>
+    </message>
+    <message>
+        <source>Repositories are unavailable</source>
+        <translation>Des dépôts sont indisponibles</translation>
+    </message>
+    <message>
+        <source>Praefect has no current copy of three repositories.</source>
+        <translation>Praefect n’a aucune copie à jour de trois dépôts.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3669,6 +3697,46 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Passwords</source>
         <translation>Mots de passe</translation>
+    </message>
+    <message>
+        <source>Patch or reboot</source>
+        <translation>Correctifs ou redémarrage de l’hôte</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Modifier</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>New boot</source>
+        <translation>Nouveau démarrage</translation>
+    </message>
+    <message>
+        <source>Migrations</source>
+        <translation>Migrations</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versions</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Paramètres</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>Other hosts</source>
+        <translation>Autres hôtes</translation>
     </message>
 </context>
 <context>
@@ -10940,10 +11008,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
         <translation>Aucune somme de contrôle n’est connue pour ce téléchargement de {to}. Les étapes vérifient la signature de l’éditeur.</translation>
     </message>
     <message>
-        <source>Before each stage, all background migrations must be finished. Check every database under Admin &gt; Monitoring &gt; Background migrations; the API lists only the newest 20.</source>
-        <translation>Avant chaque palier, toutes les migrations en arrière-plan doivent être terminées. Vérifiez chaque base sous Admin &gt; Monitoring &gt; Background migrations ; l’API ne liste que les 20 dernières.</translation>
-    </message>
-    <message>
         <source>Is this done?</source>
         <translation>Est-ce fait ?</translation>
     </message>
@@ -11228,10 +11292,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
     <message>
         <source>The steps assume that the proxy is nginx. If it is not, set proxy.kind in the cluster file.</source>
         <translation>Les étapes supposent que le proxy est nginx. Sinon, définissez proxy.kind dans le fichier du cluster.</translation>
-    </message>
-    <message>
-        <source>Not restarted, because no other node has the same role: {names}.</source>
-        <translation>Sans redémarrage, car aucun autre nœud n&apos;a le même rôle : {names}.</translation>
     </message>
     <message>
         <source>Leave {nodes} running and in the proxy until the other nodes serve again.</source>
@@ -17491,6 +17551,649 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>The backup holds no posts. Check that it is complete.</source>
         <translation>La sauvegarde ne contient aucun message. Vérifiez qu’elle est complète.</translation>
     </message>
+    <message>
+        <source>every node has a running peer of its role</source>
+        <translation>chaque nœud a un pair actif du même rôle</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the data of {nodes} is replicated</source>
+        <translation>on ignore si les données de {nodes} sont répliquées</translation>
+    </message>
+    <message>
+        <source>no node of the same role can take over from {nodes}</source>
+        <translation>aucun nœud du même rôle ne peut remplacer {nodes}</translation>
+    </message>
+    <message>
+        <source>setting {clause}: {why}</source>
+        <translation>paramètre {clause}&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>The background migrations are being read.</source>
+        <translation>Lecture des migrations en arrière-plan en cours.</translation>
+    </message>
+    <message>
+        <source>The background migration {name} has failed or is paused, so waiting does not help. Retry or resume it under Admin &gt; Monitoring &gt; Background migrations.</source>
+        <translation>La migration en arrière-plan {name} a échoué ou est en pause&#xa0;: attendre ne sert à rien. Relancez-la ou reprenez-la sous Admin &gt; Monitoring &gt; Background migrations.</translation>
+    </message>
+    <message>
+        <source>Background migrations still running: {count}, such as {name}. They need Sidekiq, and can take days.</source>
+        <translation>Migrations en arrière-plan encore en cours&#xa0;: {count}, dont {name}. Elles nécessitent Sidekiq et peuvent durer des jours.</translation>
+    </message>
+    <message>
+        <source>The database lists no unfinished background migration.</source>
+        <translation>La base ne liste aucune migration en arrière-plan inachevée.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot see whether all background migrations are finished. That needs SELECT on batched_background_migrations, and no separate database for CI.</source>
+        <translation>Rollcall ne voit pas si toutes les migrations en arrière-plan sont terminées. Il faut pour cela SELECT sur batched_background_migrations, et pas de base distincte pour la CI.</translation>
+    </message>
+    <message>
+        <source>Background migrations finished</source>
+        <translation>Migrations en arrière-plan terminées</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was away, and answers again.</source>
+        <translation>
+            <numerusform>{nodes} était injoignable et répond de nouveau.</numerusform>
+            <numerusform>{nodes} étaient injoignables et répondent de nouveau.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been seen to go down.</source>
+        <translation>
+            <numerusform>Aucun arrêt de {nodes} n’a été observé.</numerusform>
+            <numerusform>Aucun arrêt de {nodes} n’a été observé.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, but should run {wanted}.</source>
+        <translation>
+            <numerusform>{nodes} exécute {version} au lieu de {wanted}.</numerusform>
+            <numerusform>{nodes} exécutent {version} au lieu de {wanted}.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The output says: {line}</source>
+        <translation>La sortie indique&#xa0;: {line}</translation>
+    </message>
+    <message>
+        <source>The output lacks this line: {line}</source>
+        <translation>Cette ligne manque dans la sortie&#xa0;: {line}</translation>
+    </message>
+    <message>
+        <source>Background migrations can go on for days, while users work.</source>
+        <translation>Les migrations en arrière-plan peuvent durer des jours, pendant que les utilisateurs travaillent.</translation>
+    </message>
+    <message>
+        <source>Rollcall guides the way back, but you must undo your own changes.</source>
+        <translation>Rollcall guide le retour en arrière, mais vous devez annuler vous-même vos modifications.</translation>
+    </message>
+    <message>
+        <source>From step {number} on, the only way back is to restore the backup, which loses all changes since.</source>
+        <translation>À partir de l’étape {number}, seule la sauvegarde permet de revenir en arrière, en perdant toutes les modifications ultérieures.</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. Begin with {option}.</source>
+        <translation>Chaque palier est une mise à niveau distincte. Commencez par {option}.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one), but the server runs {seen}. Upgrade it first.</source>
+        <translation>{release} nécessite {software} {major} ({version} s’il n’est pas celui du paquet), mais le serveur est en {seen}. Mettez-le d’abord à niveau.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one). Check which version you run.</source>
+        <translation>{release} nécessite {software} {major} ({version} s’il n’est pas celui du paquet). Vérifiez votre version.</translation>
+    </message>
+    <message>
+        <source>Left out, because they belong to another product: {names}.</source>
+        <translation>Ignorés, car ils relèvent d’un autre produit&#xa0;: {names}.</translation>
+    </message>
+    <message>
+        <source>Not restarted, because no other node stands in for them: {names}. Name one to restart it with downtime.</source>
+        <translation>Non redémarrés, car aucun autre nœud ne prend le relais&#xa0;: {names}. Désignez-en un pour le redémarrer avec interruption.</translation>
+    </message>
+    <message>
+        <source>The nodes cannot go straight to {to} one by one. Plan an upgrade to see why.</source>
+        <translation>Les nœuds ne peuvent pas passer directement à {to} un à un. Planifiez une mise à niveau pour savoir pourquoi.</translation>
+    </message>
+    <message>
+        <source>Maintenance makes no backup and checks no migrations. A guided upgrade to {to} does both.</source>
+        <translation>La maintenance ne fait pas de sauvegarde et ne vérifie pas les migrations. Une mise à niveau guidée vers {to} fait les deux.</translation>
+    </message>
+    <message>
+        <source>Starting a new version before its migrations would empty the database. Stop all nodes, make a backup and migrate by hand.</source>
+        <translation>Démarrer une nouvelle version avant ses migrations viderait la base de données. Arrêtez tous les nœuds, faites une sauvegarde et migrez à la main.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}, and more than the node runs on these hosts: {shared}.</source>
+        <translation>Prévoyez une interruption&#xa0;: aucun autre nœud ne prend le relais de {alone}, et ces hôtes hébergent aussi d’autres services&#xa0;: {shared}.</translation>
+    </message>
+    <message>
+        <source>Expect downtime, because more than the node runs on these hosts: {shared}.</source>
+        <translation>Prévoyez une interruption, car ces hôtes hébergent aussi d’autres services&#xa0;: {shared}.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}.</source>
+        <translation>Prévoyez une interruption&#xa0;: aucun autre nœud ne prend le relais de {alone}.</translation>
+    </message>
+    <message>
+        <source>These steps follow the vendor&apos;s documents and have not been tried on a real {product}. Rollcall checks the results, but you run every command that changes something.</source>
+        <translation>Ces étapes suivent la documentation de l’éditeur et n’ont pas été essayées sur un vrai {product}. Rollcall vérifie les résultats, mais vous lancez vous-même toute commande qui modifie quelque chose.</translation>
+    </message>
+    <message>
+        <source>A rolling upgrade needs two nodes that serve users. Upgrade with downtime instead.</source>
+        <translation>Une mise à niveau progressive nécessite deux nœuds qui servent les utilisateurs. Procédez avec interruption.</translation>
+    </message>
+    <message>
+        <source>If it does not recover, restart only this service. That interrupts its work.</source>
+        <translation>S’il ne se rétablit pas, redémarrez ce seul service. Cela interrompt son travail.</translation>
+    </message>
+    <message>
+        <source>{step} The command assumes the bundled PostgreSQL.</source>
+        <translation>{step} La commande vaut pour le PostgreSQL intégré.</translation>
+    </message>
+    <message>
+        <source>Its health check waits for the registry, Clair, LDAP and the database. See which of them hangs before you touch Portus.</source>
+        <translation>Son contrôle de santé attend le registre, Clair, LDAP et la base de données. Cherchez lequel est bloqué avant de toucher à Portus.</translation>
+    </message>
+    <message>
+        <source>a database migration is pending for {nodes}</source>
+        <translation>une migration de la base de données est en attente pour {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot serve some repositories of {instance}</source>
+        <translation>certains dépôts de {instance} sont indisponibles sur {nodes}</translation>
+    </message>
+    <message>
+        <source>migration pending</source>
+        <translation>migration en attente</translation>
+    </message>
+    <message>
+        <source>List the migrations that have not run.</source>
+        <translation>Listez les migrations non exécutées.</translation>
+    </message>
+    <message>
+        <source>If an upgrade is under way, finish it. Otherwise back up the database, run them on one node, and restart Puma and Sidekiq on all.</source>
+        <translation>Si une mise à niveau est en cours, terminez-la. Sinon, sauvegardez la base de données, exécutez-les sur un nœud, puis redémarrez Puma et Sidekiq partout.</translation>
+    </message>
+    <message>
+        <source>See which Gitaly nodes hold the newest copies, and bring those back.</source>
+        <translation>Voyez quels nœuds Gitaly ont les copies les plus récentes et remettez-les en service.</translation>
+    </message>
+    <message>
+        <source>The registry answers, but with an error, as it does when it cannot read its storage. Check that folder or bucket. The registry&apos;s log and /debug/health on its debug port name the reason.</source>
+        <translation>Le registre répond par une erreur, comme lorsqu’il ne peut pas lire son stockage. Vérifiez ce dossier ou ce bucket. Son journal et /debug/health sur son port de débogage en donnent la raison.</translation>
+    </message>
+    <message>
+        <source>Choose the right value of each differing setting, and set it on all nodes of this role. If the nodes have different jobs, give each its role in the cluster file.</source>
+        <translation>Choisissez la bonne valeur de chaque paramètre qui diffère et appliquez-la à tous les nœuds de ce rôle. Si les nœuds ont des fonctions différentes, indiquez le rôle de chacun dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>Apply gitlab.rb on each node where you changed it, one at a time. This may restart its services.</source>
+        <translation>Appliquez gitlab.rb sur chaque nœud où vous l’avez modifié, un par un. Ses services peuvent redémarrer.</translation>
+    </message>
+    <message>
+        <source>Restart each node where you changed deployment.toml, one at a time.</source>
+        <translation>Redémarrez un par un les nœuds où vous avez modifié deployment.toml.</translation>
+    </message>
+    <message>
+        <source>See whether the service runs.
+down, or only seconds of uptime: read its log; run: in gitlab.rb, let port {port} listen on an address that this computer can reach.</source>
+        <translation>Vérifiez si le service tourne.
+down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0;: dans gitlab.rb, ouvrez le port {port} sur une adresse accessible depuis cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, and none was seen without the change</source>
+        <translation>{failed} tentatives sur {attempts} ont échoué, et aucune n’a été observée sans la modification</translation>
+    </message>
+    <message>
+        <source>reading {file} needs ssh in the cluster file, and rollcall trust</source>
+        <translation>la lecture de {file} nécessite ssh dans le fichier de cluster, puis rollcall trust</translation>
+    </message>
+    <message>
+        <source>{file} is never run, so these lines were not understood: {lines}</source>
+        <translation>{file} n’est jamais exécuté, ces lignes n’ont donc pas été comprises&#xa0;: {lines}</translation>
+    </message>
+    <message>
+        <source>reading {file} needs root; give copies to rollcall compare, or allow this without a password: {command}</source>
+        <translation>seul root peut lire {file}&#xa0;; passez des copies à rollcall compare ou autorisez ceci sans mot de passe&#xa0;: {command}</translation>
+    </message>
+    <message>
+        <source>{file} was not read: {reason}</source>
+        <translation>{file} n’a pas été lu&#xa0;: {reason}</translation>
+    </message>
+    <message>
+        <source>Add option httpchk to the backend, and check to each server line.</source>
+        <translation>Ajoutez option httpchk au backend et check à chaque ligne server.</translation>
+    </message>
+    <message>
+        <source>After the restore, on every host</source>
+        <translation>Après la restauration, sur chaque hôte</translation>
+    </message>
+    <message>
+        <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
+        <translation>Mettre à niveau avant leur fin peut endommager la base, et le paquet ne le vérifie pas. Lancez la requête dans chaque base de GitLab&#xa0;; pour un serveur externe, utilisez psql.</translation>
+    </message>
+    <message>
+        <source>Are all background migrations finished, in every database?</source>
+        <translation>Toutes les migrations en arrière-plan sont-elles terminées, dans chaque base&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Are all schema migrations applied?</source>
+        <translation>Toutes les migrations du schéma sont-elles appliquées&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Are the new archives in /var/opt/gitlab/backups and /etc/gitlab/config_backup copied to another machine?</source>
+        <translation>Les nouvelles archives de /var/opt/gitlab/backups et /etc/gitlab/config_backup sont-elles copiées sur une autre machine&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Back up GitLab, upgrade PostgreSQL with gitlab-ctl pg-upgrade, which means downtime, and install the package again.</source>
+        <translation>Sauvegardez GitLab, mettez PostgreSQL à niveau avec gitlab-ctl pg-upgrade, ce qui interrompt le service, puis réinstallez le paquet.</translation>
+    </message>
+    <message>
+        <source>Back up the data and the secrets on {nodes}</source>
+        <translation>Sauvegarder les données et les secrets sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Check that no old version runs</source>
+        <translation>Vérifier qu’aucune ancienne version ne tourne</translation>
+    </message>
+    <message>
+        <source>Check that the database is running and the disk has room, then install the package again.</source>
+        <translation>Vérifiez que la base de données fonctionne et qu’il reste de la place sur le disque, puis réinstallez le paquet.</translation>
+    </message>
+    <message>
+        <source>Check that the database runs, and read its log. Restarting Portus does not help.</source>
+        <translation>Vérifiez que la base de données tourne et lisez son journal. Redémarrer Portus ne sert à rien.</translation>
+    </message>
+    <message>
+        <source>Check that {nodes} has rebooted</source>
+        <translation>Vérifier que {nodes} a redémarré</translation>
+    </message>
+    <message>
+        <source>Check the background migrations</source>
+        <translation>Vérifier les migrations en arrière-plan</translation>
+    </message>
+    <message>
+        <source>Check the disk of PostgreSQL</source>
+        <translation>Vérifier le disque de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Check the version of PostgreSQL</source>
+        <translation>Vérifier la version de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Check {nodes}</source>
+        <translation>Vérifier {nodes}</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.UseIPAddress is off on {nodes}, so joining the cluster depends on host names</source>
+        <translation>ClusterSettings.UseIPAddress est désactivé sur {nodes}, l’entrée dans le cluster dépend donc des noms d’hôte</translation>
+    </message>
+    <message>
+        <source>Compare the secrets of {nodes}</source>
+        <translation>Comparer les secrets de {nodes}</translation>
+    </message>
+    <message>
+        <source>Did the check run, and find nothing?</source>
+        <translation>La vérification s’est-elle exécutée sans rien trouver&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Did the download succeed, and is there room for a backup?</source>
+        <translation>Le téléchargement a-t-il réussi, et y a-t-il la place pour une sauvegarde&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Did the other checks pass?</source>
+        <translation>Les autres vérifications ont-elles réussi&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Does everything work?</source>
+        <translation>Tout fonctionne-t-il&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Does it print &quot;New boot&quot;?</source>
+        <translation>La commande affiche-t-elle «&#xa0;New boot&#xa0;»&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {runs}?</source>
+        <translation>{nodes} exécute-t-il la version {runs}&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {to}?</source>
+        <translation>{nodes} exécute-t-il la version {to}&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Download {to}</source>
+        <translation>Télécharger {to}</translation>
+    </message>
+    <message>
+        <source>Everything that users did since the backup is lost.</source>
+        <translation>Tout ce que les utilisateurs ont fait depuis la sauvegarde est perdu.</translation>
+    </message>
+    <message>
+        <source>First set the image to gitlab/gitlab-{edition}:{to}-{edition}.0 in the Compose file. The container migrates as it starts; do not interrupt it.</source>
+        <translation>Indiquez d’abord l’image gitlab/gitlab-{edition}:{to}-{edition}.0 dans le fichier Compose. Le conteneur migre au démarrage&#xa0;; ne l’interrompez pas.</translation>
+    </message>
+    <message>
+        <source>First undo your changes to auto_migrate and the database address in gitlab.rb.</source>
+        <translation>Annulez d’abord dans gitlab.rb vos modifications d’auto_migrate et de l’adresse de la base.</translation>
+    </message>
+    <message>
+        <source>First, on every host</source>
+        <translation>D’abord, sur chaque hôte</translation>
+    </message>
+    <message>
+        <source>From outside, a restarted service looks like a rebooted host.</source>
+        <translation>De l’extérieur, un service redémarré ne se distingue pas d’un hôte redémarré.</translation>
+    </message>
+    <message>
+        <source>Give the container a readinessProbe that asks the product&apos;s health endpoint.</source>
+        <translation>Ajoutez au conteneur une readinessProbe qui interroge le point de contrôle de santé du produit.</translation>
+    </message>
+    <message>
+        <source>HAProxy does not check the health of {nodes} in the backend {1}</source>
+        <translation>HAProxy ne vérifie pas l’état de {nodes} dans le backend {1}</translation>
+    </message>
+    <message>
+        <source>Has {nodes} rebooted?</source>
+        <translation>L’hôte de {nodes} a-t-il redémarré&#xa0;?</translation>
+    </message>
+    <message>
+        <source>If Consul, PostgreSQL, PgBouncer, Redis, Gitaly or Praefect run from GitLab&apos;s package elsewhere, bring them to {to} now, one host at a time, as the vendor describes. Upgrade Patroni&apos;s replicas before the leader. Geo is not covered here.</source>
+        <translation>Si Consul, PostgreSQL, PgBouncer, Redis, Gitaly ou Praefect tournent ailleurs avec le paquet de GitLab, passez-les maintenant en {to}, un hôte à la fois, comme le décrit l’éditeur. Traitez les réplicas de Patroni avant le leader. Geo n’est pas couvert ici.</translation>
+    </message>
+    <message>
+        <source>In gitlab.rb, set gitlab_rails[&apos;auto_migrate&apos;] to true there, and to false on all other hosts. Point this node at the primary database, bypassing any PgBouncer. Likewise, only the first Praefect node gets praefect[&apos;auto_migrate&apos;].</source>
+        <translation>Dans gitlab.rb, mettez gitlab_rails[&apos;auto_migrate&apos;] à true sur ce nœud et à false sur les autres hôtes. Reliez ce nœud à la base primaire, sans PgBouncer. De même, seul le premier nœud Praefect reçoit praefect[&apos;auto_migrate&apos;].</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
+        <translation>Installez {from} sur chaque hôte, remettez le /etc/gitlab sauvegardé et restaurez la sauvegarde sur {nodes}. Remplacez ID par son nom, sans _gitlab_backup.tar. Contournez PgBouncer.</translation>
+    </message>
+    <message>
+        <source>Install {from} on {nodes} again.</source>
+        <translation>Réinstallez {from} sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Is it PostgreSQL {postgres} or later?</source>
+        <translation>Est-ce PostgreSQL {postgres} ou plus récent&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Is the digest the same on every node?</source>
+        <translation>L’empreinte est-elle la même sur chaque nœud&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Is there room for a copy, or is the database external?</source>
+        <translation>Y a-t-il la place pour une copie, ou la base est-elle externe&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Is this done, or are there none?</source>
+        <translation>Est-ce fait, ou n’y en a-t-il aucun&#xa0;?</translation>
+    </message>
+    <message>
+        <source>It must not ask questions. If it installs a new version, it must also restart the service, unless a later step does that.</source>
+        <translation>Elle ne doit poser aucune question. Si elle installe une nouvelle version, elle doit aussi redémarrer le service, sauf si une étape ultérieure s’en charge.</translation>
+    </message>
+    <message>
+        <source>Its update tool needs a stopped server.</source>
+        <translation>Son outil de mise à jour exige que le serveur soit arrêté.</translation>
+    </message>
+    <message>
+        <source>Let only {nodes} migrate the database</source>
+        <translation>Réserver la migration de la base à {nodes}</translation>
+    </message>
+    <message>
+        <source>Let their jobs finish, and tell your users. The downtime begins with the next step.</source>
+        <translation>Laissez leurs jobs se terminer et prévenez vos utilisateurs. L’interruption commence à l’étape suivante.</translation>
+    </message>
+    <message>
+        <source>Look for removed settings on {nodes}</source>
+        <translation>Chercher les paramètres supprimés sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Maintain a single server</source>
+        <translation>Maintenance d’un seul serveur</translation>
+    </message>
+    <message>
+        <source>Maintain one server after the other</source>
+        <translation>Maintenance des serveurs un à un</translation>
+    </message>
+    <message>
+        <source>Make your changes on {nodes}</source>
+        <translation>Faire vos modifications sur {nodes}</translation>
+    </message>
+    <message>
+        <source>No old code may use the database while it is migrated, so do the same on hosts that are not in the cluster file.</source>
+        <translation>Aucun ancien code ne doit utiliser la base pendant sa migration&#xa0;; faites de même sur les hôtes absents du fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>No other node stands in for it, so its work stops until it is back.</source>
+        <translation>Aucun autre nœud ne prend le relais&#xa0;; son travail s’arrête donc jusqu’à son retour.</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema. Upgrade any Rails or Sidekiq host that is not in the cluster file now.</source>
+        <translation>L’ancien code échoue sur le schéma final. Mettez maintenant à niveau tout hôte Rails ou Sidekiq absent du fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
+        <translation>Sur les passerelles, faites pointer la readinessProbe vers /api/am/gateway/v2/server-startup-healthcheck. Testez d’abord&#xa0;: ce contrôle échoue toujours en 4.3.0 sans correctif.</translation>
+    </message>
+    <message>
+        <source>Once every host has the old version</source>
+        <translation>Une fois l’ancienne version sur chaque hôte</translation>
+    </message>
+    <message>
+        <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
+        <translation>Seule la seconde archive contient les secrets, indispensables pour déchiffrer la base restaurée. Aucune n’inclut le stockage objet.</translation>
+    </message>
+    <message>
+        <source>Pause the runners</source>
+        <translation>Mettre les runners en pause</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade in the guide. The package names only the last required stop, and there may be earlier ones.</source>
+        <translation>Planifiez la mise à niveau dans le guide. Le paquet n’indique que la dernière version intermédiaire obligatoire, et d’autres peuvent la précéder.</translation>
+    </message>
+    <message>
+        <source>Point the livenessProbe at an endpoint that checks only the server itself.</source>
+        <translation>Faites pointer la livenessProbe vers une adresse qui ne vérifie que le serveur lui-même.</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /-/readiness.</source>
+        <translation>Faites pointer la readinessProbe vers /-/readiness.</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /healthz, which waits for the applications.</source>
+        <translation>Faites pointer la readinessProbe vers /healthz, qui attend les applications.</translation>
+    </message>
+    <message>
+        <source>Put ComplianceSettings.Directory on storage that all nodes share.</source>
+        <translation>Placez ComplianceSettings.Directory sur un stockage partagé par tous les nœuds.</translation>
+    </message>
+    <message>
+        <source>Reboot {nodes}</source>
+        <translation>Redémarrer l’hôte de {nodes}</translation>
+    </message>
+    <message>
+        <source>Reconfiguring does not make up for them. Run this in tmux or screen.</source>
+        <translation>Reconfigurer ne les rattrape pas. Lancez ceci dans tmux ou screen.</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
+        <translation>Reconfigurer recharge Gitaly ou Praefect sans perdre de requêtes&#xa0;; seuls les autres services sont donc redémarrés.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Requêtes</translation>
+    </message>
+    <message>
+        <source>Restore the settings of {nodes}</source>
+        <translation>Rétablir les paramètres de {nodes}</translation>
+    </message>
+    <message>
+        <source>Restore {from} from the backup</source>
+        <translation>Restaurer {from} depuis la sauvegarde</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push.</source>
+        <translation>Relancez les runners en pause. Puis connectez-vous, clonez et poussez.</translation>
+    </message>
+    <message>
+        <source>Resume the runners.</source>
+        <translation>Relancez les runners.</translation>
+    </message>
+    <message>
+        <source>Rollcall waits until you are done, and then checks the node.</source>
+        <translation>Rollcall attend que vous ayez terminé, puis vérifie le nœud.</translation>
+    </message>
+    <message>
+        <source>Run GitLab&apos;s own checks on {nodes}</source>
+        <translation>Lancer les vérifications de GitLab sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Run the post-deployment migrations on {nodes}</source>
+        <translation>Lancer les migrations post-déploiement sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen, and leave the database running. If the migrations time out after an hour, run gitlab-rake db:migrate, then reconfigure and restart.</source>
+        <translation>Lancez ceci dans tmux ou screen et laissez tourner la base. Si les migrations expirent après une heure, lancez gitlab-rake db:migrate, puis reconfigurez et redémarrez.</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen. With the skip file, the package neither migrates nor restarts, even though it prints &quot;Upgrade complete&quot;.</source>
+        <translation>Lancez ceci dans tmux ou screen. Avec le fichier skip, le paquet ne migre ni ne redémarre, même s’il affiche «&#xa0;Upgrade complete&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Run your command on {nodes}</source>
+        <translation>Exécuter votre commande sur {nodes}</translation>
+    </message>
+    <message>
+        <source>See whether the bundled database runs, and check for a full disk.</source>
+        <translation>Vérifiez si la base de données intégrée tourne et si le disque est plein.</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq on {nodes}</source>
+        <translation>Arrêter Puma et Sidekiq sur {nodes}</translation>
+    </message>
+    <message>
+        <source>The command notes which boot this is, and the host goes down three seconds later. The service must be enabled at boot.</source>
+        <translation>La commande note l’identifiant de démarrage, et l’hôte s’arrête trois secondes plus tard. Le service doit être activé au démarrage.</translation>
+    </message>
+    <message>
+        <source>The command prints only a digest. If they differ, save each /etc/gitlab/gitlab-secrets.json, copy that of the first Rails node to the others, and reconfigure.</source>
+        <translation>La commande n’affiche qu’une empreinte. Si elles diffèrent, sauvegardez chaque /etc/gitlab/gitlab-secrets.json, copiez celui du premier nœud Rails sur les autres et reconfigurez.</translation>
+    </message>
+    <message>
+        <source>The guide goes on only if the node is healthy and runs the version that you planned.</source>
+        <translation>Le guide ne continue que si le nœud est sain et exécute la version prévue.</translation>
+    </message>
+    <message>
+        <source>Then create the container again from gitlab/gitlab-{edition}:{to}-{edition}.0, with the same volumes and options. It migrates as it starts; do not interrupt it.</source>
+        <translation>Recréez ensuite le conteneur à partir de gitlab/gitlab-{edition}:{to}-{edition}.0, avec les mêmes volumes et options. Il migre au démarrage&#xa0;; ne l’interrompez pas.</translation>
+    </message>
+    <message>
+        <source>They test the installation and its secrets, and list pending schema migrations. With advanced search, also run gitlab-rake gitlab:elastic:list_pending_migrations.</source>
+        <translation>Elles testent l’installation et ses secrets, et listent les migrations du schéma en attente. Avec la recherche avancée, lancez aussi gitlab-rake gitlab:elastic:list_pending_migrations.</translation>
+    </message>
+    <message>
+        <source>They would stop the upgrade. The check reads the last reconfigure, so reconfigure after you edit gitlab.rb.</source>
+        <translation>Ils bloqueraient la mise à niveau. La vérification lit la dernière reconfiguration&#xa0;: reconfigurez après avoir modifié gitlab.rb.</translation>
+    </message>
+    <message>
+        <source>This also takes down {carries}. The services must be enabled at boot.</source>
+        <translation>Cela arrête aussi {carries}. Les services doivent être activés au démarrage.</translation>
+    </message>
+    <message>
+        <source>This package upgrades a bundled PostgreSQL by copying its data, without checking for space.</source>
+        <translation>Ce paquet met à niveau le PostgreSQL fourni en copiant ses données, sans vérifier l’espace.</translation>
+    </message>
+    <message>
+        <source>This shows that it exists for your system, before anything stops.</source>
+        <translation>Cela montre que la version existe pour votre système, avant tout arrêt.</translation>
+    </message>
+    <message>
+        <source>Try GitLab</source>
+        <translation>Essayer GitLab</translation>
+    </message>
+    <message>
+        <source>Turn it on, unless every node can resolve the host names of the others.</source>
+        <translation>Activez-le, sauf si chaque nœud peut résoudre les noms d’hôte des autres.</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}</source>
+        <translation>Annuler vos modifications sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}. Rollcall has no commands for that.</source>
+        <translation>Annulez vos modifications sur {nodes}. Rollcall n’a pas de commandes pour cela.</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, one node at a time</source>
+        <translation>Mettre à niveau GitLab de {from} vers {to}, un nœud à la fois</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, with downtime</source>
+        <translation>Mettre à niveau GitLab de {from} vers {to}, avec interruption</translation>
+    </message>
+    <message>
+        <source>Upgrade the hosts that are not in the cluster file</source>
+        <translation>Mettre à niveau les hôtes absents du fichier de cluster</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}</source>
+        <translation>Mettre à niveau {nodes} vers {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}, and migrate the database</source>
+        <translation>Mettre à niveau {nodes} vers {to} et migrer la base</translation>
+    </message>
+    <message>
+        <source>Users can work, but the next upgrade must wait. This can take days: you can close Rollcall, and resume later.</source>
+        <translation>Les utilisateurs peuvent travailler, mais la mise à niveau suivante doit attendre. Cela peut durer des jours&#xa0;: vous pouvez fermer Rollcall et reprendre plus tard.</translation>
+    </message>
+    <message>
+        <source>Wait for the background migrations</source>
+        <translation>Attendre les migrations en arrière-plan</translation>
+    </message>
+    <message>
+        <source>compliance reports go to a local disk on {nodes} ({1}), where other nodes cannot read them</source>
+        <translation>les rapports de conformité sont écrits sur un disque local de {nodes} ({1}), où les autres nœuds ne peuvent pas les lire</translation>
+    </message>
+    <message>
+        <source>pushes and pulls (Portus only tests that its registry answers)</source>
+        <translation>envois et téléchargements (Portus vérifie seulement que son registre répond)</translation>
+    </message>
+    <message>
+        <source>some requests fail</source>
+        <translation>certaines requêtes échouent</translation>
+    </message>
+    <message>
+        <source>the liveness probe ({1}) depends on the database, so an outage there restarts every pod</source>
+        <translation>la sonde de liveness ({1}) dépend de la base de données, dont une panne redémarre donc tous les pods</translation>
+    </message>
+    <message>
+        <source>the package refused an upgrade that skips a required stop</source>
+        <translation>le paquet a refusé une mise à niveau qui saute une version intermédiaire obligatoire</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because PostgreSQL is too old</source>
+        <translation>le paquet a refusé la mise à niveau, car PostgreSQL est trop ancien</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because its backup failed</source>
+        <translation>le paquet a refusé la mise à niveau, car sa sauvegarde a échoué</translation>
+    </message>
+    <message>
+        <source>the pods have no readiness probe, so they get requests while they start</source>
+        <translation>les pods n’ont pas de sonde de readiness et reçoivent donc des requêtes pendant leur démarrage</translation>
+    </message>
+    <message>
+        <source>the readiness probe ({1}) can pass before a pod is able to serve</source>
+        <translation>la sonde de readiness ({1}) peut réussir avant qu’un pod soit en état de répondre</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
+        <translation>{to} nécessite PostgreSQL {postgres}. S’il est fourni par le paquet, mettez-le d’abord à niveau, avec interruption&#xa0;: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20358,6 +21061,26 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>from %1 to</source>
         <translation>de %1 vers</translation>
+    </message>
+    <message>
+        <source>Optional; runs on each node</source>
+        <translation>Facultative&#xa0;; exécutée sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>Co&amp;mmand:</source>
+        <translation>&amp;Ligne de commande&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Re&amp;boot</source>
+        <translation>Redémarrer l’&amp;hôte</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Inchangée</translation>
+    </message>
+    <message>
+        <source>New ve&amp;rsion:</source>
+        <translation>Nouvelle &amp;version&#xa0;:</translation>
     </message>
 </context>
 <context>

@@ -68,10 +68,6 @@
         <translation>次の内容をconf/deployment.tomlに追加して再起動します。ユーザーの一覧は組み込みのadminを置き換えるため、最初の項目で管理者を残します。すでに管理者が記載されている場合は省いてください。古いバージョンでは最後の設定が無視され、全ユーザーに書き込みが許可されます。</translation>
     </message>
     <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>gitlab.rbのgitlab_rails[&apos;monitoring_whitelist&apos;]にこの端末のアドレスを追加してください。</translation>
-    </message>
-    <message>
         <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts. If the console is read-only, set EnableBotAccountCreation in config.json on every node and reload the configuration.
 2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
 3. %1
@@ -80,18 +76,6 @@ Or, after step 1 and mmctl auth login:</source>
 2. チームの Integrations &gt; Bot Accounts でボット「rollcall」を追加し、トークンをコピーします。
 3. %1
 または、手順 1 と mmctl auth login の後に:</translation>
-    </message>
-    <message>
-        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
-        <translation>-DenablePrometheusApi=true を付けてサーバーを起動し、このコンピューターにポート 9201 を開放してください。</translation>
-    </message>
-    <message>
-        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Admin &gt; Settings &gt; Metrics and profiling で有効にし、GitLab を再起動してください。gitlab.rb の gitlab_rails[&apos;monitoring_whitelist&apos;] にこのコンピューターのアドレスを追加します。</translation>
-    </message>
-    <message>
-        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
-        <translation>System Console &gt; Environment &gt; Performance Monitoring で有効にしてください。Enterprise ライセンスが必要です。次に各ノードでポートを開放します。認証がないため、このコンピューターだけに許可してください。</translation>
     </message>
     <message>
         <source>Or run this on the container&apos;s host:</source>
@@ -126,6 +110,22 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
         <translation>ヘルスチェックにトークンは不要です。トークンがあれば、Rollcallは設定、プラグイン、ログも読み取ります。このサーバーにはライセンスがないため、System Adminのトークンのみ使えます。</translation>
+    </message>
+    <message>
+        <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>deployment.toml に、名前とクラス org.wso2.micro.integrator.observability.metric.handler.MetricHandler を指定した [[synapse_handlers]] を追加します。-DenablePrometheusApi=true を付けてサーバーを再起動し、このコンピューターにポート 9201 を開放してください。</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure.</source>
+        <translation>各ノードで gitlab.rb の gitlab_rails[&apos;monitoring_whitelist&apos;] にこのコンピューターのアドレスを追加し、127.0.0.0/8 は残したまま gitlab-ctl reconfigure を実行してください。</translation>
+    </message>
+    <message>
+        <source>On each node, add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb, keep 127.0.0.0/8 in that list, and run gitlab-ctl reconfigure. If metrics are off, turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab.</source>
+        <translation>各ノードで gitlab.rb の gitlab_rails[&apos;monitoring_whitelist&apos;] にこのコンピューターのアドレスを追加し、127.0.0.0/8 は残したまま gitlab-ctl reconfigure を実行してください。メトリクスが無効な場合は Admin &gt; Settings &gt; Metrics and profiling で有効にし、GitLab を再起動します。</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>System Console &gt; Environment &gt; Performance Monitoring で有効にしてください。Entry または Enterprise ライセンスが必要です。次に各ノードでポートを開放します。認証がないため、このコンピューターだけに許可してください。</translation>
     </message>
 </context>
 <context>
@@ -282,6 +282,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>One Free Mattermost Server</source>
         <translation>無償版Mattermostサーバー1台</translation>
+    </message>
+    <message>
+        <source>GitLab with Gitaly and Sidekiq</source>
+        <translation>GitalyとSidekiqを含むGitLab</translation>
     </message>
 </context>
 <context>
@@ -564,10 +568,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>a node: an object with name and url</source>
         <translation>ノード（nameとurlを持つオブジェクト）</translation>
-    </message>
-    <message>
-        <source>expected no role: only nodes of the product wso2-apim have one</source>
-        <translation>roleを指定できるのは製品がwso2-apimのノードだけです</translation>
     </message>
     <message>
         <source>host:port, with a port from 1 to 65535</source>
@@ -1378,10 +1378,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>クラスターと同じ</translation>
     </message>
     <message>
-        <source>Role (WSO2)</source>
-        <translation>ロール（WSO2）</translation>
-    </message>
-    <message>
         <source>Port offset</source>
         <translation>ポートオフセット</translation>
     </message>
@@ -1624,6 +1620,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>a log format of nginx, Apache or HAProxy</source>
         <translation>nginx、Apache、HAProxyのログ形式</translation>
+    </message>
+    <message>
+        <source>expected no role: nodes of the product %1 have none</source>
+        <translation>製品が%1のノードにはroleを指定できません</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>ロール</translation>
     </message>
 </context>
 <context>
@@ -3013,6 +3017,30 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Once a node is upgraded, its goroutines rise steadily.</source>
         <translation>アップグレードしたノードでは、goroutine数が増え続けます。</translation>
     </message>
+    <message>
+        <source>A background migration has failed</source>
+        <translation>バックグラウンドマイグレーションが失敗済み</translation>
+    </message>
+    <message>
+        <source>Users notice nothing, but the guide refuses to upgrade.</source>
+        <translation>ユーザーへの影響はありませんが、ガイドはアップグレードを拒否します。</translation>
+    </message>
+    <message>
+        <source>A background migration fails after the upgrade</source>
+        <translation>アップグレード後にバックグラウンドマイグレーションが失敗</translation>
+    </message>
+    <message>
+        <source>The guide stops at the last step of the stage.</source>
+        <translation>ガイドはその段階の最後のステップで止まります。</translation>
+    </message>
+    <message>
+        <source>Repositories are unavailable</source>
+        <translation>リポジトリを利用できない</translation>
+    </message>
+    <message>
+        <source>Praefect has no current copy of three repositories.</source>
+        <translation>Praefectに3つのリポジトリの最新コピーがありません。</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3662,6 +3690,46 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Passwords</source>
         <translation>パスワード</translation>
+    </message>
+    <message>
+        <source>Patch or reboot</source>
+        <translation>パッチ適用・ホスト再起動</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>変更</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>元に戻す</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>再起動</translation>
+    </message>
+    <message>
+        <source>New boot</source>
+        <translation>再起動の確認</translation>
+    </message>
+    <message>
+        <source>Migrations</source>
+        <translation>マイグレーション</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>シークレット</translation>
+    </message>
+    <message>
+        <source>Other hosts</source>
+        <translation>ほかのホスト</translation>
     </message>
 </context>
 <context>
@@ -10747,10 +10815,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <translation>{to} のこのダウンロードのチェックサムは不明です。代わりにベンダーの署名を確認します。</translation>
     </message>
     <message>
-        <source>Before each stage, all background migrations must be finished. Check every database under Admin &gt; Monitoring &gt; Background migrations; the API lists only the newest 20.</source>
-        <translation>各段階の前に、すべてのバックグラウンドマイグレーションの完了が必要です。Admin &gt; Monitoring &gt; Background migrations で各データベースを確認してください。API は最新の 20 件しか返しません。</translation>
-    </message>
-    <message>
         <source>Is this done?</source>
         <translation>完了しましたか?</translation>
     </message>
@@ -11035,10 +11099,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
     <message>
         <source>The steps assume that the proxy is nginx. If it is not, set proxy.kind in the cluster file.</source>
         <translation>手順はプロキシが nginx であることを前提としています。異なる場合はクラスターファイルで proxy.kind を設定してください。</translation>
-    </message>
-    <message>
-        <source>Not restarted, because no other node has the same role: {names}.</source>
-        <translation>同じロールのノードが他にないため再起動しません: {names}。</translation>
     </message>
     <message>
         <source>Leave {nodes} running and in the proxy until the other nodes serve again.</source>
@@ -17278,6 +17338,646 @@ No output: nothing since the last boot points to memory.</source>
         <source>The backup holds no posts. Check that it is complete.</source>
         <translation>バックアップに投稿が含まれていません。完全なバックアップか確認してください。</translation>
     </message>
+    <message>
+        <source>every node has a running peer of its role</source>
+        <translation>どのノードにも同じロールの稼働中ノードがあります</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the data of {nodes} is replicated</source>
+        <translation>{nodes}のデータが複製されているかは不明です</translation>
+    </message>
+    <message>
+        <source>no node of the same role can take over from {nodes}</source>
+        <translation>{nodes}を引き継げる同じロールのノードがありません</translation>
+    </message>
+    <message>
+        <source>setting {clause}: {why}</source>
+        <translation>設定 {clause}: {why}</translation>
+    </message>
+    <message>
+        <source>The background migrations are being read.</source>
+        <translation>バックグラウンドマイグレーションを読み取っています。</translation>
+    </message>
+    <message>
+        <source>The background migration {name} has failed or is paused, so waiting does not help. Retry or resume it under Admin &gt; Monitoring &gt; Background migrations.</source>
+        <translation>バックグラウンドマイグレーション {name} は失敗または一時停止しており、待っても完了しません。Admin &gt; Monitoring &gt; Background migrations で再試行または再開してください。</translation>
+    </message>
+    <message>
+        <source>Background migrations still running: {count}, such as {name}. They need Sidekiq, and can take days.</source>
+        <translation>実行中のバックグラウンドマイグレーションは {name} など {count} 件です。Sidekiq が必要で、数日かかることがあります。</translation>
+    </message>
+    <message>
+        <source>The database lists no unfinished background migration.</source>
+        <translation>データベースに未完了のバックグラウンドマイグレーションはありません。</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot see whether all background migrations are finished. That needs SELECT on batched_background_migrations, and no separate database for CI.</source>
+        <translation>Rollcall はすべてのバックグラウンドマイグレーションの完了を確認できません。batched_background_migrations の SELECT 権限があり、CI 用のデータベースが分かれていないことが必要です。</translation>
+    </message>
+    <message>
+        <source>Background migrations finished</source>
+        <translation>バックグラウンドマイグレーション完了</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was away, and answers again.</source>
+        <translation>
+            <numerusform>{nodes}は一時停止した後、再び応答しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been seen to go down.</source>
+        <translation>
+            <numerusform>{nodes}の停止は確認されていません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, but should run {wanted}.</source>
+        <translation>
+            <numerusform>{nodes}では{wanted}ではなく{version}が動作しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The output says: {line}</source>
+        <translation>出力: {line}</translation>
+    </message>
+    <message>
+        <source>The output lacks this line: {line}</source>
+        <translation>出力に次の行がありません: {line}</translation>
+    </message>
+    <message>
+        <source>Background migrations can go on for days, while users work.</source>
+        <translation>バックグラウンドマイグレーションは、サービスを提供しながら数日続くことがあります。</translation>
+    </message>
+    <message>
+        <source>Rollcall guides the way back, but you must undo your own changes.</source>
+        <translation>Rollcallがロールバックを案内しますが、加えた変更はご自身で元に戻す必要があります。</translation>
+    </message>
+    <message>
+        <source>From step {number} on, the only way back is to restore the backup, which loses all changes since.</source>
+        <translation>ステップ {number} 以降はバックアップの復元でしか戻せず、その後の変更はすべて失われます。</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. Begin with {option}.</source>
+        <translation>各段階は個別のアップグレードです。{option} から始めてください。</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one), but the server runs {seen}. Upgrade it first.</source>
+        <translation>{release} には {software} {major}（同梱版以外は {version}）が必要ですが、サーバーは {seen} です。先にアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {major} ({version} unless it is the bundled one). Check which version you run.</source>
+        <translation>{release} には {software} {major}（同梱版以外は {version}）が必要です。使用中のバージョンを確認してください。</translation>
+    </message>
+    <message>
+        <source>Left out, because they belong to another product: {names}.</source>
+        <translation>別の製品に属するため対象外です: {names}。</translation>
+    </message>
+    <message>
+        <source>Not restarted, because no other node stands in for them: {names}. Name one to restart it with downtime.</source>
+        <translation>代わりになるノードがないため再起動しません: {names}。個別に指定すると、ダウンタイムを伴って再起動できます。</translation>
+    </message>
+    <message>
+        <source>The nodes cannot go straight to {to} one by one. Plan an upgrade to see why.</source>
+        <translation>ノードを1台ずつ直接{to}に更新することはできません。理由はアップグレードの計画で確認できます。</translation>
+    </message>
+    <message>
+        <source>Maintenance makes no backup and checks no migrations. A guided upgrade to {to} does both.</source>
+        <translation>メンテナンスではバックアップもマイグレーションの確認も行いません。{to}へのガイド付きアップグレードでは両方を行います。</translation>
+    </message>
+    <message>
+        <source>Starting a new version before its migrations would empty the database. Stop all nodes, make a backup and migrate by hand.</source>
+        <translation>マイグレーションの前に新しいバージョンを起動すると、データベースが空になります。全ノードを停止し、バックアップを取ってから手動でマイグレーションしてください。</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}, and more than the node runs on these hosts: {shared}.</source>
+        <translation>ダウンタイムが見込まれます。{alone}の代わりになるノードがなく、次のホストでは他のサービスも動作しています: {shared}。</translation>
+    </message>
+    <message>
+        <source>Expect downtime, because more than the node runs on these hosts: {shared}.</source>
+        <translation>次のホストでは他のサービスも動作しているため、ダウンタイムが見込まれます: {shared}。</translation>
+    </message>
+    <message>
+        <source>Expect downtime: no other node stands in for {alone}.</source>
+        <translation>{alone}の代わりになるノードがないため、ダウンタイムが見込まれます。</translation>
+    </message>
+    <message>
+        <source>These steps follow the vendor&apos;s documents and have not been tried on a real {product}. Rollcall checks the results, but you run every command that changes something.</source>
+        <translation>この手順はベンダーのドキュメントに基づいており、実際の {product} では試していません。Rollcall は結果を確認しますが、変更を伴うコマンドはご自身で実行してください。</translation>
+    </message>
+    <message>
+        <source>A rolling upgrade needs two nodes that serve users. Upgrade with downtime instead.</source>
+        <translation>ローリングアップグレードには、ユーザーに応答するノードが2台必要です。停止を伴うアップグレードを行ってください。</translation>
+    </message>
+    <message>
+        <source>If it does not recover, restart only this service. That interrupts its work.</source>
+        <translation>回復しない場合は、このサービスだけを再起動します。実行中の処理は中断されます。</translation>
+    </message>
+    <message>
+        <source>{step} The command assumes the bundled PostgreSQL.</source>
+        <translation>{step}このコマンドは同梱のPostgreSQL用です。</translation>
+    </message>
+    <message>
+        <source>Its health check waits for the registry, Clair, LDAP and the database. See which of them hangs before you touch Portus.</source>
+        <translation>ヘルスチェックはレジストリ、Clair、LDAP、データベースの応答を待ちます。Portusを操作する前に、どれが止まっているか確認します。</translation>
+    </message>
+    <message>
+        <source>a database migration is pending for {nodes}</source>
+        <translation>{nodes}に未実行のデータベースマイグレーションがあります</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot serve some repositories of {instance}</source>
+        <translation>{nodes}で{instance}の一部のリポジトリを利用できません</translation>
+    </message>
+    <message>
+        <source>migration pending</source>
+        <translation>マイグレーション未実行</translation>
+    </message>
+    <message>
+        <source>List the migrations that have not run.</source>
+        <translation>未実行のマイグレーションを一覧表示します。</translation>
+    </message>
+    <message>
+        <source>If an upgrade is under way, finish it. Otherwise back up the database, run them on one node, and restart Puma and Sidekiq on all.</source>
+        <translation>アップグレード中であれば完了させます。そうでなければデータベースをバックアップし、1つのノードで実行してから、全ノードでPumaとSidekiqを再起動します。</translation>
+    </message>
+    <message>
+        <source>See which Gitaly nodes hold the newest copies, and bring those back.</source>
+        <translation>最新のコピーを持つGitalyノードを確認し、復旧します。</translation>
+    </message>
+    <message>
+        <source>The registry answers, but with an error, as it does when it cannot read its storage. Check that folder or bucket. The registry&apos;s log and /debug/health on its debug port name the reason.</source>
+        <translation>レジストリがエラーを返しています。ストレージを読めないときに起こるため、フォルダーまたはバケットを確認します。理由はレジストリのログとデバッグポートの/debug/healthで分かります。</translation>
+    </message>
+    <message>
+        <source>Choose the right value of each differing setting, and set it on all nodes of this role. If the nodes have different jobs, give each its role in the cluster file.</source>
+        <translation>差異のある設定ごとに正しい値を選び、このロールの全ノードに設定します。ノードの用途が異なる場合は、クラスターファイルでそれぞれのロールを指定します。</translation>
+    </message>
+    <message>
+        <source>Apply gitlab.rb on each node where you changed it, one at a time. This may restart its services.</source>
+        <translation>gitlab.rb を変更したノードに1台ずつ適用します。サービスが再起動することがあります。</translation>
+    </message>
+    <message>
+        <source>Restart each node where you changed deployment.toml, one at a time.</source>
+        <translation>deployment.toml を変更したノードを1台ずつ再起動します。</translation>
+    </message>
+    <message>
+        <source>See whether the service runs.
+down, or only seconds of uptime: read its log; run: in gitlab.rb, let port {port} listen on an address that this computer can reach.</source>
+        <translation>サービスが動作しているか確認します。
+down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで、このコンピューターから届くアドレスでポート{port}を待ち受けるようにします。</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, and none was seen without the change</source>
+        <translation>{attempts}回中{failed}回の試行が失敗しました（変更なしの試行は観測されていません）</translation>
+    </message>
+    <message>
+        <source>reading {file} needs ssh in the cluster file, and rollcall trust</source>
+        <translation>{file} を読むには、クラスターファイルの ssh 設定と rollcall trust が必要です</translation>
+    </message>
+    <message>
+        <source>{file} is never run, so these lines were not understood: {lines}</source>
+        <translation>{file} は実行しないため、次の行は解釈できませんでした: {lines}</translation>
+    </message>
+    <message>
+        <source>reading {file} needs root; give copies to rollcall compare, or allow this without a password: {command}</source>
+        <translation>{file} を読むには root 権限が必要です。コピーを rollcall compare に渡すか、次のコマンドをパスワードなしで許可してください: {command}</translation>
+    </message>
+    <message>
+        <source>{file} was not read: {reason}</source>
+        <translation>{file} を読み取れませんでした: {reason}</translation>
+    </message>
+    <message>
+        <source>Add option httpchk to the backend, and check to each server line.</source>
+        <translation>バックエンドに option httpchk を、各 server 行に check を追加してください。</translation>
+    </message>
+    <message>
+        <source>After the restore, on every host</source>
+        <translation>復元後にすべてのホストで</translation>
+    </message>
+    <message>
+        <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
+        <translation>未完了のままアップグレードするとデータベースが壊れることがあり、パッケージはこれを確認しません。GitLab の各データベースでクエリを実行してください。外部サーバーでは psql を使います。</translation>
+    </message>
+    <message>
+        <source>Are all background migrations finished, in every database?</source>
+        <translation>すべてのデータベースで、バックグラウンドマイグレーションは完了していますか？</translation>
+    </message>
+    <message>
+        <source>Are all schema migrations applied?</source>
+        <translation>スキーマのマイグレーションはすべて適用済みですか？</translation>
+    </message>
+    <message>
+        <source>Are the new archives in /var/opt/gitlab/backups and /etc/gitlab/config_backup copied to another machine?</source>
+        <translation>/var/opt/gitlab/backups と /etc/gitlab/config_backup の新しいアーカイブを別のマシンにコピーしましたか？</translation>
+    </message>
+    <message>
+        <source>Back up GitLab, upgrade PostgreSQL with gitlab-ctl pg-upgrade, which means downtime, and install the package again.</source>
+        <translation>GitLab をバックアップし、gitlab-ctl pg-upgrade で PostgreSQL をアップグレード（停止を伴います）してから、パッケージを再度インストールしてください。</translation>
+    </message>
+    <message>
+        <source>Back up the data and the secrets on {nodes}</source>
+        <translation>{nodes} でデータとシークレットをバックアップ</translation>
+    </message>
+    <message>
+        <source>Check that no old version runs</source>
+        <translation>旧バージョンが動いていないことを確認</translation>
+    </message>
+    <message>
+        <source>Check that the database is running and the disk has room, then install the package again.</source>
+        <translation>データベースの稼働とディスクの空きを確認してから、パッケージを再度インストールしてください。</translation>
+    </message>
+    <message>
+        <source>Check that the database runs, and read its log. Restarting Portus does not help.</source>
+        <translation>データベースが動作しているか確認し、そのログを読みます。Portusを再起動しても解決しません。</translation>
+    </message>
+    <message>
+        <source>Check that {nodes} has rebooted</source>
+        <translation>{nodes}のホストの再起動を確認</translation>
+    </message>
+    <message>
+        <source>Check the background migrations</source>
+        <translation>バックグラウンドマイグレーションを確認</translation>
+    </message>
+    <message>
+        <source>Check the disk of PostgreSQL</source>
+        <translation>PostgreSQL のディスクを確認</translation>
+    </message>
+    <message>
+        <source>Check the version of PostgreSQL</source>
+        <translation>PostgreSQL のバージョンを確認</translation>
+    </message>
+    <message>
+        <source>Check {nodes}</source>
+        <translation>{nodes}を確認</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.UseIPAddress is off on {nodes}, so joining the cluster depends on host names</source>
+        <translation>{nodes} で ClusterSettings.UseIPAddress が無効なため、クラスターへの参加がホスト名に依存します</translation>
+    </message>
+    <message>
+        <source>Compare the secrets of {nodes}</source>
+        <translation>{nodes} のシークレットを比較</translation>
+    </message>
+    <message>
+        <source>Did the check run, and find nothing?</source>
+        <translation>チェックは実行され、問題はありませんでしたか？</translation>
+    </message>
+    <message>
+        <source>Did the download succeed, and is there room for a backup?</source>
+        <translation>ダウンロードは成功し、バックアップ用の空き容量はありますか？</translation>
+    </message>
+    <message>
+        <source>Did the other checks pass?</source>
+        <translation>ほかのチェックは成功しましたか？</translation>
+    </message>
+    <message>
+        <source>Does everything work?</source>
+        <translation>すべて動作しますか？</translation>
+    </message>
+    <message>
+        <source>Does it print &quot;New boot&quot;?</source>
+        <translation>「New boot」と表示されますか？</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {runs}?</source>
+        <translation>{nodes}で{runs}が動作していますか？</translation>
+    </message>
+    <message>
+        <source>Does {nodes} run {to}?</source>
+        <translation>{nodes}で{to}が動作していますか？</translation>
+    </message>
+    <message>
+        <source>Download {to}</source>
+        <translation>{to} をダウンロード</translation>
+    </message>
+    <message>
+        <source>Everything that users did since the backup is lost.</source>
+        <translation>バックアップ以降のユーザーの作業はすべて失われます。</translation>
+    </message>
+    <message>
+        <source>First set the image to gitlab/gitlab-{edition}:{to}-{edition}.0 in the Compose file. The container migrates as it starts; do not interrupt it.</source>
+        <translation>先に Compose ファイルのイメージを gitlab/gitlab-{edition}:{to}-{edition}.0 に変更してください。コンテナは起動時にマイグレーションを行うため、中断しないでください。</translation>
+    </message>
+    <message>
+        <source>First undo your changes to auto_migrate and the database address in gitlab.rb.</source>
+        <translation>先に gitlab.rb の auto_migrate とデータベースのアドレスを元に戻してください。</translation>
+    </message>
+    <message>
+        <source>First, on every host</source>
+        <translation>最初にすべてのホストで</translation>
+    </message>
+    <message>
+        <source>From outside, a restarted service looks like a rebooted host.</source>
+        <translation>外部からは、サービスの再起動とホストの再起動を区別できません。</translation>
+    </message>
+    <message>
+        <source>Give the container a readinessProbe that asks the product&apos;s health endpoint.</source>
+        <translation>製品のヘルスエンドポイントを確認する readinessProbe をコンテナーに設定してください。</translation>
+    </message>
+    <message>
+        <source>HAProxy does not check the health of {nodes} in the backend {1}</source>
+        <translation>HAProxy はバックエンド {1} で {nodes} のヘルスチェックをしていません</translation>
+    </message>
+    <message>
+        <source>Has {nodes} rebooted?</source>
+        <translation>{nodes}のホストは再起動しましたか？</translation>
+    </message>
+    <message>
+        <source>If Consul, PostgreSQL, PgBouncer, Redis, Gitaly or Praefect run from GitLab&apos;s package elsewhere, bring them to {to} now, one host at a time, as the vendor describes. Upgrade Patroni&apos;s replicas before the leader. Geo is not covered here.</source>
+        <translation>Consul、PostgreSQL、PgBouncer、Redis、Gitaly、Praefect をほかのホストで GitLab のパッケージから動かしている場合は、ベンダーの手順に従い1台ずつ {to} にしてください。Patroni はレプリカが先、リーダーが後です。Geo は対象外です。</translation>
+    </message>
+    <message>
+        <source>In gitlab.rb, set gitlab_rails[&apos;auto_migrate&apos;] to true there, and to false on all other hosts. Point this node at the primary database, bypassing any PgBouncer. Likewise, only the first Praefect node gets praefect[&apos;auto_migrate&apos;].</source>
+        <translation>gitlab.rb の gitlab_rails[&apos;auto_migrate&apos;] を、このノードでは true、ほかのホストでは false にします。このノードは PgBouncer を経由せずプライマリに接続してください。同様に、praefect[&apos;auto_migrate&apos;] は最初の Praefect ノードだけで有効にします。</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
+        <translation>すべてのホストに {from} をインストールし、保存した /etc/gitlab を戻して、{nodes} でバックアップを復元します。ID は _gitlab_backup.tar を除いた名前に置き換えてください。PgBouncer は経由しないでください。</translation>
+    </message>
+    <message>
+        <source>Install {from} on {nodes} again.</source>
+        <translation>{nodes} に {from} を再インストールします。</translation>
+    </message>
+    <message>
+        <source>Is it PostgreSQL {postgres} or later?</source>
+        <translation>PostgreSQL {postgres} 以降ですか？</translation>
+    </message>
+    <message>
+        <source>Is the digest the same on every node?</source>
+        <translation>ダイジェストはすべてのノードで同じですか？</translation>
+    </message>
+    <message>
+        <source>Is there room for a copy, or is the database external?</source>
+        <translation>コピー用の空き容量があるか、外部のデータベースですか？</translation>
+    </message>
+    <message>
+        <source>Is this done, or are there none?</source>
+        <translation>完了済み、または該当なしですか？</translation>
+    </message>
+    <message>
+        <source>It must not ask questions. If it installs a new version, it must also restart the service, unless a later step does that.</source>
+        <translation>入力を求めるコマンドは使えません。新しいバージョンをインストールする場合、後のステップで行わない限り、サービスの再起動も含めてください。</translation>
+    </message>
+    <message>
+        <source>Its update tool needs a stopped server.</source>
+        <translation>更新ツールを使うには、サーバーを停止する必要があります。</translation>
+    </message>
+    <message>
+        <source>Let only {nodes} migrate the database</source>
+        <translation>マイグレーションを {nodes} だけに許可</translation>
+    </message>
+    <message>
+        <source>Let their jobs finish, and tell your users. The downtime begins with the next step.</source>
+        <translation>ジョブの終了を待ち、ユーザーに知らせてください。次のステップからサービスが停止します。</translation>
+    </message>
+    <message>
+        <source>Look for removed settings on {nodes}</source>
+        <translation>{nodes} で廃止された設定を確認</translation>
+    </message>
+    <message>
+        <source>Maintain a single server</source>
+        <translation>サーバー1台をメンテナンス</translation>
+    </message>
+    <message>
+        <source>Maintain one server after the other</source>
+        <translation>サーバーを1台ずつメンテナンス</translation>
+    </message>
+    <message>
+        <source>Make your changes on {nodes}</source>
+        <translation>{nodes}で変更作業を実施</translation>
+    </message>
+    <message>
+        <source>No old code may use the database while it is migrated, so do the same on hosts that are not in the cluster file.</source>
+        <translation>マイグレーション中は古いコードがデータベースを使ってはいけません。クラスターファイルにないホストでも同じ操作を行ってください。</translation>
+    </message>
+    <message>
+        <source>No other node stands in for it, so its work stops until it is back.</source>
+        <translation>代わりになるノードがないため、復帰するまで処理は止まります。</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema. Upgrade any Rails or Sidekiq host that is not in the cluster file now.</source>
+        <translation>古いコードは最終的なスキーマでは動きません。クラスターファイルにない Rails や Sidekiq のホストを今アップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
+        <translation>ゲートウェイでは readinessProbe に /api/am/gateway/v2/server-startup-healthcheck を指定してください。パッチ未適用の 4.3.0 では常に失敗するため、先に試してください。</translation>
+    </message>
+    <message>
+        <source>Once every host has the old version</source>
+        <translation>すべてのホストが旧バージョンになってから</translation>
+    </message>
+    <message>
+        <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
+        <translation>復元したデータベースの復号に必要なシークレットは、2つ目のアーカイブにしかありません。オブジェクトストレージはどちらにも含まれません。</translation>
+    </message>
+    <message>
+        <source>Pause the runners</source>
+        <translation>Runner を一時停止</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade in the guide. The package names only the last required stop, and there may be earlier ones.</source>
+        <translation>ガイドでアップグレードを計画してください。パッケージが示すのは最後の必須中間バージョンだけで、その前にも必要な場合があります。</translation>
+    </message>
+    <message>
+        <source>Point the livenessProbe at an endpoint that checks only the server itself.</source>
+        <translation>livenessProbe には、サーバー自体だけを確認するエンドポイントを指定してください。</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /-/readiness.</source>
+        <translation>readinessProbe に /-/readiness を指定してください。</translation>
+    </message>
+    <message>
+        <source>Point the readinessProbe at /healthz, which waits for the applications.</source>
+        <translation>readinessProbe に、アプリケーションの準備を待つ /healthz を指定してください。</translation>
+    </message>
+    <message>
+        <source>Put ComplianceSettings.Directory on storage that all nodes share.</source>
+        <translation>ComplianceSettings.Directory を全ノード共有のストレージに置いてください。</translation>
+    </message>
+    <message>
+        <source>Reboot {nodes}</source>
+        <translation>{nodes}のホストを再起動</translation>
+    </message>
+    <message>
+        <source>Reconfiguring does not make up for them. Run this in tmux or screen.</source>
+        <translation>reconfigure では実行されません。tmux か screen の中で実行してください。</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
+        <translation>reconfigure はリクエストを落とさずに Gitaly や Praefect を再読み込みするため、ほかのサービスだけを再起動します。</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>リクエスト</translation>
+    </message>
+    <message>
+        <source>Restore the settings of {nodes}</source>
+        <translation>{nodes} の設定を元に戻す</translation>
+    </message>
+    <message>
+        <source>Restore {from} from the backup</source>
+        <translation>バックアップから {from} を復元</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push.</source>
+        <translation>一時停止した Runner を再開し、サインイン、クローン、プッシュを試してください。</translation>
+    </message>
+    <message>
+        <source>Resume the runners.</source>
+        <translation>Runner を再開します。</translation>
+    </message>
+    <message>
+        <source>Rollcall waits until you are done, and then checks the node.</source>
+        <translation>Rollcallは作業の完了を待ってからノードを確認します。</translation>
+    </message>
+    <message>
+        <source>Run GitLab&apos;s own checks on {nodes}</source>
+        <translation>{nodes} で GitLab 自身のチェックを実行</translation>
+    </message>
+    <message>
+        <source>Run the post-deployment migrations on {nodes}</source>
+        <translation>{nodes} でデプロイ後のマイグレーションを実行</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen, and leave the database running. If the migrations time out after an hour, run gitlab-rake db:migrate, then reconfigure and restart.</source>
+        <translation>データベースは止めずに、tmux か screen の中で実行してください。マイグレーションが1時間でタイムアウトしたら、gitlab-rake db:migrate の後に reconfigure と再起動を行います。</translation>
+    </message>
+    <message>
+        <source>Run this in tmux or screen. With the skip file, the package neither migrates nor restarts, even though it prints &quot;Upgrade complete&quot;.</source>
+        <translation>tmux か screen の中で実行してください。skip ファイルがあると、パッケージは「Upgrade complete」と表示してもマイグレーションや再起動を行いません。</translation>
+    </message>
+    <message>
+        <source>Run your command on {nodes}</source>
+        <translation>{nodes}で指定のコマンドを実行</translation>
+    </message>
+    <message>
+        <source>See whether the bundled database runs, and check for a full disk.</source>
+        <translation>同梱のデータベースが動作しているか、ディスクが満杯でないか確認します。</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq on {nodes}</source>
+        <translation>{nodes} の Puma と Sidekiq を停止</translation>
+    </message>
+    <message>
+        <source>The command notes which boot this is, and the host goes down three seconds later. The service must be enabled at boot.</source>
+        <translation>コマンドがブートIDを記録し、3秒後にホストが停止します。サービスの自動起動を有効にしておく必要があります。</translation>
+    </message>
+    <message>
+        <source>The command prints only a digest. If they differ, save each /etc/gitlab/gitlab-secrets.json, copy that of the first Rails node to the others, and reconfigure.</source>
+        <translation>コマンドはダイジェストだけを表示します。異なる場合は各 /etc/gitlab/gitlab-secrets.json を保存し、最初の Rails ノードのものをほかにコピーして reconfigure してください。</translation>
+    </message>
+    <message>
+        <source>The guide goes on only if the node is healthy and runs the version that you planned.</source>
+        <translation>ノードが正常で、予定どおりのバージョンが動作している場合にのみ先へ進みます。</translation>
+    </message>
+    <message>
+        <source>Then create the container again from gitlab/gitlab-{edition}:{to}-{edition}.0, with the same volumes and options. It migrates as it starts; do not interrupt it.</source>
+        <translation>その後、同じボリュームとオプションで gitlab/gitlab-{edition}:{to}-{edition}.0 からコンテナを作り直してください。起動時にマイグレーションを行うため、中断しないでください。</translation>
+    </message>
+    <message>
+        <source>They test the installation and its secrets, and list pending schema migrations. With advanced search, also run gitlab-rake gitlab:elastic:list_pending_migrations.</source>
+        <translation>インストールとシークレットを検査し、未適用のスキーママイグレーションを表示します。高度な検索を使う場合は gitlab-rake gitlab:elastic:list_pending_migrations も実行してください。</translation>
+    </message>
+    <message>
+        <source>They would stop the upgrade. The check reads the last reconfigure, so reconfigure after you edit gitlab.rb.</source>
+        <translation>残っているとアップグレードが止まります。チェックは前回の reconfigure の結果を読むため、gitlab.rb の編集後は reconfigure してください。</translation>
+    </message>
+    <message>
+        <source>This also takes down {carries}. The services must be enabled at boot.</source>
+        <translation>{carries}も停止します。各サービスの自動起動を有効にしておく必要があります。</translation>
+    </message>
+    <message>
+        <source>This package upgrades a bundled PostgreSQL by copying its data, without checking for space.</source>
+        <translation>このパッケージは空き容量を確認せずにデータをコピーし、同梱の PostgreSQL をアップグレードします。</translation>
+    </message>
+    <message>
+        <source>This shows that it exists for your system, before anything stops.</source>
+        <translation>何かを停止する前に、お使いのシステム向けに提供されていることを確認できます。</translation>
+    </message>
+    <message>
+        <source>Try GitLab</source>
+        <translation>GitLab の動作を確認</translation>
+    </message>
+    <message>
+        <source>Turn it on, unless every node can resolve the host names of the others.</source>
+        <translation>全ノードが互いのホスト名を解決できる場合を除き、有効にしてください。</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}</source>
+        <translation>{nodes}の変更を元に戻す</translation>
+    </message>
+    <message>
+        <source>Undo your changes on {nodes}. Rollcall has no commands for that.</source>
+        <translation>{nodes}の変更を元に戻してください。Rollcallにはそのためのコマンドがありません。</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, one node at a time</source>
+        <translation>GitLab を {from} から {to} へ1台ずつアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade GitLab from {from} to {to}, with downtime</source>
+        <translation>GitLab を停止して {from} から {to} へアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade the hosts that are not in the cluster file</source>
+        <translation>クラスターファイルにないホストをアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}</source>
+        <translation>{nodes} を {to} にアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes} to {to}, and migrate the database</source>
+        <translation>{nodes} を {to} にアップグレードし、データベースをマイグレーション</translation>
+    </message>
+    <message>
+        <source>Users can work, but the next upgrade must wait. This can take days: you can close Rollcall, and resume later.</source>
+        <translation>ユーザーは作業できますが、次のアップグレードは待つ必要があります。数日かかることがあるため、Rollcall を閉じて後で再開してもかまいません。</translation>
+    </message>
+    <message>
+        <source>Wait for the background migrations</source>
+        <translation>バックグラウンドマイグレーションの完了を待つ</translation>
+    </message>
+    <message>
+        <source>compliance reports go to a local disk on {nodes} ({1}), where other nodes cannot read them</source>
+        <translation>コンプライアンスレポートが {nodes} のローカルディスク（{1}）に保存されるため、他のノードから読めません</translation>
+    </message>
+    <message>
+        <source>pushes and pulls (Portus only tests that its registry answers)</source>
+        <translation>プッシュとプル（Portusはレジストリの応答しか確認しません）</translation>
+    </message>
+    <message>
+        <source>some requests fail</source>
+        <translation>一部のリクエストが失敗しています</translation>
+    </message>
+    <message>
+        <source>the liveness probe ({1}) depends on the database, so an outage there restarts every pod</source>
+        <translation>liveness プローブ（{1}）がデータベースに依存しているため、その障害時に全 Pod が再起動します</translation>
+    </message>
+    <message>
+        <source>the package refused an upgrade that skips a required stop</source>
+        <translation>必須の中間バージョンを飛ばすアップグレードをパッケージが拒否しました</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because PostgreSQL is too old</source>
+        <translation>PostgreSQL が古すぎるため、パッケージがアップグレードを拒否しました</translation>
+    </message>
+    <message>
+        <source>the package refused the upgrade because its backup failed</source>
+        <translation>バックアップに失敗したため、パッケージがアップグレードを拒否しました</translation>
+    </message>
+    <message>
+        <source>the pods have no readiness probe, so they get requests while they start</source>
+        <translation>Pod に readiness プローブがないため、起動中にもリクエストが届きます</translation>
+    </message>
+    <message>
+        <source>the readiness probe ({1}) can pass before a pod is able to serve</source>
+        <translation>readiness プローブ（{1}）は、Pod が処理可能になる前に成功することがあります</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
+        <translation>{to} には PostgreSQL {postgres} が必要です。同梱版は先にアップグレードしてください（停止を伴います）: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20131,6 +20831,26 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>from %1 to</source>
         <translation>%1 から</translation>
+    </message>
+    <message>
+        <source>Optional; runs on each node</source>
+        <translation>省略可。各ノードで実行します</translation>
+    </message>
+    <message>
+        <source>Co&amp;mmand:</source>
+        <translation>コマンド(&amp;M):</translation>
+    </message>
+    <message>
+        <source>Re&amp;boot</source>
+        <translation>ホストを再起動(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>変更なし</translation>
+    </message>
+    <message>
+        <source>New ve&amp;rsion:</source>
+        <translation>新バージョン(&amp;R):</translation>
     </message>
 </context>
 <context>
