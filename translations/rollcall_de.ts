@@ -17907,10 +17907,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Setzen Sie gitlab_rails[&apos;auto_migrate&apos;] in gitlab.rb dort auf true und auf allen anderen Hosts auf false. Verbinden Sie diesen Knoten direkt mit der primären Datenbank, ohne PgBouncer. Ebenso erhält nur der erste Praefect-Knoten praefect[&apos;auto_migrate&apos;].</translation>
     </message>
     <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
-        <translation>Installieren Sie {from} auf jedem Host, spielen Sie das gesicherte /etc/gitlab zurück und stellen Sie die Sicherung auf {nodes} wieder her. Ersetzen Sie ID durch ihren Namen ohne _gitlab_backup.tar. Umgehen Sie dabei PgBouncer.</translation>
-    </message>
-    <message>
         <source>Install {from} on {nodes} again.</source>
         <translation>Installieren Sie wieder {from} auf {nodes}.</translation>
     </message>
@@ -18193,6 +18189,30 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
         <translation>{to} braucht PostgreSQL {postgres}. Aktualisieren Sie ein mitgeliefertes zuerst, mit Unterbrechung: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
+    <message>
+        <source>A general update would also upgrade the product, and migrate its database. Hold its package first (apt-mark hold, or dnf versionlock).</source>
+        <translation>Ein allgemeines Update würde auch das Produkt aktualisieren und seine Datenbank migrieren. Sperren Sie zuerst sein Paket (apt-mark hold oder dnf versionlock).</translation>
+    </message>
+    <message>
+        <source>Copy the new secrets of {nodes} to the other hosts</source>
+        <translation>Die neuen Secrets von {nodes} auf die anderen Hosts kopieren</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>Installieren Sie {from} auf jedem Host, spielen Sie das gesicherte /etc/gitlab zurück und stellen Sie die Sicherung auf {nodes} wieder her. Ersetzen Sie ID durch ihren Namen ohne _gitlab_backup.tar. Umgehen Sie dabei PgBouncer. Verwenden Sie in Docker das Image von {from}. Beim Wiederherstellen geht alles seit der Sicherung verloren; lassen Sie es daher aus, wenn keine Migration begonnen hat.</translation>
+    </message>
+    <message>
+        <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
+        <translation>Sonst erzeugt jeder Rails- und Sidekiq-Host eigene Schlüssel und kann nicht entschlüsseln, was die anderen speichern. Sichern Sie auf jedem /etc/gitlab/gitlab-secrets.json und ergänzen Sie dann die Einträge active_record_encryption_* dieses Knotens.</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
+        <translation>Aktivieren Sie pausierte Runner wieder. Testen Sie dann Anmeldung, Klonen und Push. /etc/gitlab/skip-auto-reconfigure bleibt auf jedem Host: Bis Sie die Datei entfernen, entfallen bei einem neuen Paket Sicherung, Migration und Neustart.</translation>
+    </message>
+    <message>
+        <source>The other parts of GitLab on its host keep running.</source>
+        <translation>Die anderen Teile von GitLab auf seinem Host laufen weiter.</translation>
     </message>
 </context>
 <context>

@@ -17907,10 +17907,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>En gitlab.rb, ponga gitlab_rails[&apos;auto_migrate&apos;] en true allí y en false en los demás hosts. Conecte este nodo a la base de datos primaria, sin PgBouncer. Igualmente, solo el primer nodo de Praefect lleva praefect[&apos;auto_migrate&apos;].</translation>
     </message>
     <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
-        <translation>Instale {from} en cada host, reponga el /etc/gitlab guardado y restaure la copia en {nodes}. Sustituya ID por su nombre, sin _gitlab_backup.tar. No pase por PgBouncer.</translation>
-    </message>
-    <message>
         <source>Install {from} on {nodes} again.</source>
         <translation>Vuelva a instalar {from} en {nodes}.</translation>
     </message>
@@ -18193,6 +18189,30 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
         <translation>{to} necesita PostgreSQL {postgres}. Si es el incluido, actualícelo antes, con interrupción: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
+    <message>
+        <source>A general update would also upgrade the product, and migrate its database. Hold its package first (apt-mark hold, or dnf versionlock).</source>
+        <translation>Una actualización general también actualizaría el producto y migraría su base de datos. Retenga antes su paquete (apt-mark hold o dnf versionlock).</translation>
+    </message>
+    <message>
+        <source>Copy the new secrets of {nodes} to the other hosts</source>
+        <translation>Copiar los secretos nuevos de {nodes} a los demás hosts</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>Instale {from} en cada host, reponga el /etc/gitlab guardado y restaure la copia en {nodes}. Sustituya ID por su nombre, sin _gitlab_backup.tar. No pase por PgBouncer. En Docker, use la imagen de {from}. Al restaurar se pierde todo lo posterior a la copia, así que omita la restauración si no ha empezado ninguna migración.</translation>
+    </message>
+    <message>
+        <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
+        <translation>De lo contrario, cada host de Rails y Sidekiq genera sus propias claves y no puede descifrar lo que guardan los demás. Guarde una copia de /etc/gitlab/gitlab-secrets.json en cada uno y añada las entradas active_record_encryption_* de este nodo.</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
+        <translation>Reanude los runners en pausa. Luego inicie sesión, clone y haga un push. /etc/gitlab/skip-auto-reconfigure permanece en cada host: hasta que lo elimine, un paquete nuevo no hace copia de seguridad, ni migra, ni reinicia.</translation>
+    </message>
+    <message>
+        <source>The other parts of GitLab on its host keep running.</source>
+        <translation>Las demás partes de GitLab en su host siguen funcionando.</translation>
     </message>
 </context>
 <context>

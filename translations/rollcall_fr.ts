@@ -17907,10 +17907,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Dans gitlab.rb, mettez gitlab_rails[&apos;auto_migrate&apos;] à true sur ce nœud et à false sur les autres hôtes. Reliez ce nœud à la base primaire, sans PgBouncer. De même, seul le premier nœud Praefect reçoit praefect[&apos;auto_migrate&apos;].</translation>
     </message>
     <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
-        <translation>Installez {from} sur chaque hôte, remettez le /etc/gitlab sauvegardé et restaurez la sauvegarde sur {nodes}. Remplacez ID par son nom, sans _gitlab_backup.tar. Contournez PgBouncer.</translation>
-    </message>
-    <message>
         <source>Install {from} on {nodes} again.</source>
         <translation>Réinstallez {from} sur {nodes}.</translation>
     </message>
@@ -18193,6 +18189,30 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
         <translation>{to} nécessite PostgreSQL {postgres}. S’il est fourni par le paquet, mettez-le d’abord à niveau, avec interruption&#xa0;: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
+    <message>
+        <source>A general update would also upgrade the product, and migrate its database. Hold its package first (apt-mark hold, or dnf versionlock).</source>
+        <translation>Une mise à jour générale mettrait aussi le produit à niveau et migrerait sa base de données. Bloquez d’abord son paquet (apt-mark hold ou dnf versionlock).</translation>
+    </message>
+    <message>
+        <source>Copy the new secrets of {nodes} to the other hosts</source>
+        <translation>Copier les nouveaux secrets de {nodes} sur les autres hôtes</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>Installez {from} sur chaque hôte, remettez le /etc/gitlab sauvegardé et restaurez la sauvegarde sur {nodes}. Remplacez ID par son nom, sans _gitlab_backup.tar. Contournez PgBouncer. Avec Docker, utilisez l’image de {from}. Une restauration efface tout ce qui suit la sauvegarde&#xa0;; ne la faites donc pas si aucune migration n’a commencé.</translation>
+    </message>
+    <message>
+        <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
+        <translation>Sinon, chaque hôte Rails ou Sidekiq crée ses propres clés et ne peut pas déchiffrer ce que stockent les autres. Sauvegardez /etc/gitlab/gitlab-secrets.json sur chacun, puis ajoutez-y les entrées active_record_encryption_* de ce nœud.</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
+        <translation>Relancez les runners en pause. Puis connectez-vous, clonez et poussez. /etc/gitlab/skip-auto-reconfigure reste sur chaque hôte&#xa0;: tant que vous ne le supprimez pas, un nouveau paquet ne fait ni sauvegarde, ni migration, ni redémarrage.</translation>
+    </message>
+    <message>
+        <source>The other parts of GitLab on its host keep running.</source>
+        <translation>Les autres composants de GitLab sur son hôte continuent de fonctionner.</translation>
     </message>
 </context>
 <context>

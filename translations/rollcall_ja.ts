@@ -17691,10 +17691,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>gitlab.rb の gitlab_rails[&apos;auto_migrate&apos;] を、このノードでは true、ほかのホストでは false にします。このノードは PgBouncer を経由せずプライマリに接続してください。同様に、praefect[&apos;auto_migrate&apos;] は最初の Praefect ノードだけで有効にします。</translation>
     </message>
     <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer.</source>
-        <translation>すべてのホストに {from} をインストールし、保存した /etc/gitlab を戻して、{nodes} でバックアップを復元します。ID は _gitlab_backup.tar を除いた名前に置き換えてください。PgBouncer は経由しないでください。</translation>
-    </message>
-    <message>
         <source>Install {from} on {nodes} again.</source>
         <translation>{nodes} に {from} を再インストールします。</translation>
     </message>
@@ -17977,6 +17973,30 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>{to} needs PostgreSQL {postgres}. Upgrade a bundled one first, with downtime: gitlab-ctl pg-upgrade -V {postgres}</source>
         <translation>{to} には PostgreSQL {postgres} が必要です。同梱版は先にアップグレードしてください（停止を伴います）: gitlab-ctl pg-upgrade -V {postgres}</translation>
+    </message>
+    <message>
+        <source>A general update would also upgrade the product, and migrate its database. Hold its package first (apt-mark hold, or dnf versionlock).</source>
+        <translation>システム全体を更新すると、製品もアップグレードされ、データベースのマイグレーションが実行されます。先にパッケージを固定してください（apt-mark holdまたはdnf versionlock）。</translation>
+    </message>
+    <message>
+        <source>Copy the new secrets of {nodes} to the other hosts</source>
+        <translation>{nodes}の新しいシークレットを他のホストにコピー</translation>
+    </message>
+    <message>
+        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>すべてのホストに {from} をインストールし、保存した /etc/gitlab を戻して、{nodes} でバックアップを復元します。ID は _gitlab_backup.tar を除いた名前に置き換えてください。PgBouncer は経由しないでください。Dockerでは{from}のイメージを使います。リストアするとバックアップ以降の内容がすべて失われるため、マイグレーションが始まっていなければ省略してください。</translation>
+    </message>
+    <message>
+        <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
+        <translation>コピーしないと、RailsとSidekiqの各ホストが独自の鍵を生成し、他のホストが保存した内容を復号できなくなります。各ホストで/etc/gitlab/gitlab-secrets.jsonを退避してから、このノードのactive_record_encryption_*の項目を追加してください。</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
+        <translation>一時停止した Runner を再開し、サインイン、クローン、プッシュを試してください。/etc/gitlab/skip-auto-reconfigureは各ホストに残ります。削除するまでは、新しいパッケージを入れてもバックアップ、マイグレーション、再起動は行われません。</translation>
+    </message>
+    <message>
+        <source>The other parts of GitLab on its host keep running.</source>
+        <translation>同じホスト上のGitLabの他の部分は動作を続けます。</translation>
     </message>
 </context>
 <context>

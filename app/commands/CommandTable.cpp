@@ -114,7 +114,7 @@ constexpr std::array Commands{
         .details =
             "SOURCE is a cluster file, a bundle, a support packet or --demo. With one source, its nodes are\n"
             "compared with each other. With two, each node is compared before and after. Secrets stay hidden.\n"
-            "Mattermost's configuration files, named together or in a folder, are the nodes of one source.\n\n"
+            "Several config.json, gitlab.rb or deployment.toml, or a folder of them, are the nodes of one source.\n\n"
             "Exit status: 0 no difference found, 1 different, 3 a file or a whole node could not be compared.\n"_L1,
         .examples = {{{"Find the node that differs"_L1, "compare production.json"_L1},
                       {"See what has changed since a bundle was made"_L1, "compare bundle.zip production.json"_L1}}}},

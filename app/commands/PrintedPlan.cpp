@@ -79,6 +79,8 @@ QString stepsText(const ProcedurePlan &plan, bool isDetailed, bool isOnScreen)
     bool usesAws = false;
     for (const ProcedureStep &step : plan.steps) {
         text += u"%1. %2\n"_s.arg(++number, 3).arg(step.title.english());
+        if (isDetailed && step.isByHand) // its commands may be only a part of the work
+            text += u"     %1\n"_s.arg(step.why.english());
         for (const ProcedureCommand &command : step.commands) {
             usesAws = usesAws || command.run.startsWith("aws "_L1);
             if (showsCommands && !isDetailed)

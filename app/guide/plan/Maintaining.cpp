@@ -3,6 +3,7 @@
 #include "guide/plan/Maintaining.h"
 
 #include "cluster/Roles.h"
+#include "guide/gates/BackgroundMigrations.h"
 #include "guide/gates/Judging.h"
 #include "health/state/Databases.h"
 #include "health/state/RestartRisk.h"
@@ -55,8 +56,32 @@ std::vector<Tenant> sharedTenants(const ClusterState &state)
 
 } // namespace
 
+bool skipGuests(ProcedureRequest &stage, const ClusterState &state)
+{
+    int hosts = 0;
+    bool isPart = false;
+    for (const TargetStatePtr &target : state.targets) {
+        const TargetSettings &node = target->settings;
+        const auto carriesIt = [&node](const TargetStatePtr &other) {
+            const TargetSettings &web = other->settings;
+            return servesUsers(web) && web.product == node.product &&
+                   tenantOf(web, web.ssh).isSame(tenantOf(node, node.ssh));
+        };
+        if (!node.isNode() || node.product != state.file->product || nodeRole(node).isWatchedOnly)
+            continue;
+        if (!servesUsers(node) && std::ranges::any_of(state.targets, carriesIt)) {
+            stage.values.insert(node.name + u".isUpgraded"_s, u"yes"_s);
+        } else {
+            ++hosts;
+            isPart = !node.role.isEmpty() && node.role != "all-in-one"_L1;
+        }
+    }
+    return hosts > 1 || isPart;
+}
+
 void rememberHosts(ProcedureRequest &stage, const ClusterState &state)
 {
+    skipGuests(stage, state);
     std::vector<Tenant> nodes;
     for (const TargetStatePtr &target : state.targets) {
         if (!target->settings.isNode() || nodeRole(target->settings).isWatchedOnly)
@@ -79,17 +104,28 @@ void rememberHosts(ProcedureRequest &stage, const ClusterState &state)
     }
 }
 
-void judgeOwnUpgrade(Plan &plan, const QString &to, PlanInput input, const UpgradeData *data)
+void judgeOwnUpgrade(Plan &plan, const ProcedureRequest &stage, const ClusterState &state, const UpgradeData *data,
+                     const Wording &wording)
 {
     using enum PlanReason::Kind;
     using enum PlanReason::Weight;
+    const QString &to = stage.to;
     const std::optional<Version> wanted = releaseIn(to);
+    const bool onlyReboots = stage.values.contains(u"reboots"_s) && !stage.values.contains(u"command"_s);
+    if (to.isEmpty() && data && !onlyReboots &&
+        state.file->settings(TargetId{0}).install.kind == InstallSettings::Kind::Package)
+        addReason(plan, {OwnUpgrade, Warning});
     if (to.isEmpty() || (wanted && wanted == plan.from))
         return;
     if (!RestartRisk::of(plan.product).component.isEmpty())
         return addReason(plan, {MigratesFirst, Refusal});
     if (!data)
         return;
+    if (const GateResult seen = judgeBackgroundMigrations(state); !data->stops.empty() && !seen.holds())
+        addReason(plan, {BackgroundMigrations,
+                         seen.isForPerson ? Remark : Refusal,
+                         {{u"seen"_s, seen.evidence.in(wording.language())}}});
+    PlanInput input = fromCluster(state);
     input.to = wanted.value_or(Version());
     const Plan upgrade = makePlan(input, *data);
     const bool isDirect = upgrade.decision != Plan::Decision::Refuse && upgrade.path.size() <= 1;

@@ -121,6 +121,10 @@ const char *sentenceOf(const PlanReason &reason)
                    : QT_TRANSLATE_NOOP("Wording", "Not restarted, because no other node stands in for them: {names}. "
                                                   "Name one to restart it with downtime.");
     case Kind::OwnUpgrade:
+        if (reason.values.isEmpty())
+            return QT_TRANSLATE_NOOP("Wording",
+                                     "A general update would also upgrade the product, and migrate its database. Hold "
+                                     "its package first (apt-mark hold, or dnf versionlock).");
         return reason.weight == PlanReason::Weight::Refusal
                    ? QT_TRANSLATE_NOOP("Wording",
                                        "The nodes cannot go straight to {to} one by one. Plan an upgrade to see why.")

@@ -348,7 +348,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     if (choices.kind().isMaintenance()) {
         made.stage.to = choices.to;
         rememberHosts(made.stage, state);
-        judgeOwnUpgrade(made.plan, choices.to, input, rules.upgrades ? &rules.upgrades.value().data : nullptr);
+        judgeOwnUpgrade(made.plan, made.stage, state, rules.upgrades ? &rules.upgrades.value().data : nullptr, wording);
     }
     made.checks = preflightOf(choices.procedure, state, request.answers, wording, choices.node);
     if (choices.kind().isRepair())

@@ -3,39 +3,12 @@
 #include "guide/plan/StagedUpgrade.h"
 
 #include "cluster/ProductProfile.h"
-#include "cluster/Roles.h"
 #include "guide/gates/BackgroundMigrations.h"
+#include "guide/plan/Maintaining.h"
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
-
-static QString hostOfNode(const TargetSettings &node)
-{
-    return node.connectTo.isEmpty() ? node.url.host() : node.connectTo.section(u':', 0, -2);
-}
-
-/// A host has one package. Installing it early for a Gitaly beside Rails would migrate out of turn.
-static void noteHosts(QMap<QString, QString> &values, const ClusterState &state)
-{
-    int hosts = 0;
-    for (const TargetStatePtr &target : state.targets) {
-        const TargetSettings &node = target->settings;
-        const auto carriesIt = [&node](const TargetStatePtr &other) {
-            const TargetSettings &web = other->settings;
-            if (!servesUsers(web) || web.product != node.product)
-                return false;
-            return node.ssh.isEmpty() || web.ssh.isEmpty() ? hostOfNode(web) == hostOfNode(node) : node.ssh == web.ssh;
-        };
-        if (!node.isNode() || node.product != state.file->product || nodeRole(node).isWatchedOnly)
-            continue;
-        if (!servesUsers(node) && std::ranges::any_of(state.targets, carriesIt))
-            values.insert(node.name + u".isUpgraded"_s, u"yes"_s);
-        else
-            ++hosts;
-    }
-    values.insert(u"hosts"_s, hosts > 1 ? u"several"_s : u"one"_s);
-}
 
 void prepareStage(Preparation &made, const ClusterState &state, const PlanInput &input, const UpgradeData &data,
                   const Wording &wording)
@@ -56,7 +29,7 @@ void prepareStage(Preparation &made, const ClusterState &state, const PlanInput 
 
     QMap<QString, QString> &values = made.stage.values;
     values.insert(u"edition"_s, input.facts.value(u"edition"_s) == u"enterprise" ? u"ee"_s : u"ce"_s);
-    noteHosts(values, state);
+    values.insert(u"hosts"_s, skipGuests(made.stage, state) ? u"several"_s : u"one"_s);
     const PlanStage &stage = plan.path.front();
     values.insert(u"release"_s, stage.version.release());
     for (const PlanNote &row : plan.notes) {

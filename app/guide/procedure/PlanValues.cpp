@@ -129,7 +129,8 @@ Result<void> checkOwnCommand(const QString &command)
         return Error{
             u"procedure.value"_s,
             u"the command must be one line of up to 1000 visible characters; put a longer one into a script on the nodes"_s};
-    if (!command.isEmpty() && Redaction().text(command) != command)
+    static const QRegularExpression ShortOption(uR"((wso2update|sshpass)[^;&|]*\s-p[\s="']*[^\s="'$])"_s);
+    if (!command.isEmpty() && (Redaction().text(command) != command || command.contains(ShortOption)))
         return Error{
             u"procedure.value"_s,
             u"the command seems to contain a secret, which the journal would keep; put it into a script on the nodes"_s};
@@ -236,6 +237,9 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
     }
     if (name == "service"_L1 && profileOf(node.product).isAnyServer && node.install.service == node.product)
         return {}; // the default names no real service
+    if (name == "service"_L1 && node.install.kind == InstallSettings::Kind::Docker &&
+        node.install.service.endsWith("-runsvdir"_L1))
+        return node.product; // the default is the package's unit, and no container's name
     if (name == "host"_L1)
         return host;
     // What the proxy's configuration calls it, unless it was said otherwise.

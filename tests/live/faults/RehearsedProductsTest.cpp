@@ -98,6 +98,7 @@ TEST_F(RehearsedProduct, GitLabPassesTwoStopsButNoFailedMigration)
     ASSERT_TRUE(prints("BackfillEventsShardingKey (events) has failed"));
     EXPECT_EQ(plan(u"18.6.8"_s).plan.reasons.at(0).code(), u"plan.background_migrations"_s);
     EXPECT_EQ(plan(u"18.6.8"_s).decision, Plan::Decision::Refuse);
+    EXPECT_EQ(plan(u"18.6.8"_s, u"maintain"_s).decision, Plan::Decision::Refuse);
 
     guide.reset();
     site->clock.sleep(72h);

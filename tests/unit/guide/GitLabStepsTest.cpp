@@ -66,6 +66,8 @@ TEST_F(GitLabSteps, OneHostKeepsItsEditionAndIsNeverRolled)
     EXPECT_THAT(page(made), HasSubstr("to 18.5.7\nThese steps follow the vendor's documents"));
     EXPECT_THAT(page(made), HasSubstr("From step 7 on, the only way back is to restore"));
     EXPECT_EQ(to(u"18.3.6"_s, u"upgrade"_s).plan.decision, Plan::Decision::Refuse);
+    run(u"18.2.8"_s, {u"rails"_s});
+    EXPECT_THAT(ids(to(u"18.5.7"_s)), HasSubstr("stop-web app1.other-hosts")) << "its Sidekiq runs elsewhere";
 }
 
 TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
@@ -74,7 +76,8 @@ TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
     const Preparation rolling = to(u"17.8.7"_s, u"upgrade"_s);
     ASSERT_THAT(
         ids(rolling),
-        HasSubstr("app5.roll-storage app4.roll-storage app2.drain app2.roll-first app2.undrain app2.soak app3.drain "
+        HasSubstr("app5.roll-storage app4.roll-storage app2.drain app2.roll-first app2.undrain app2.soak "
+                  "app2.copy-new-secrets app3.drain "
                   "app3.roll-next app3.undrain app3.soak app1.roll-next others.compare-new-secrets rest.verify-web "
                   "app2.migrate-late"));
     EXPECT_THAT(page(rolling), Not(HasSubstr("No step cuts")));

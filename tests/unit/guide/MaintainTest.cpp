@@ -80,8 +80,9 @@ TEST_F(Maintain, RunsTheUsersCommandAsItWasTyped)
               "a.drain a.own-work a.prove a.undrain a.soak b.drain b.own-work b.prove b.undrain b.soak verify-running");
     EXPECT_EQ(made.steps->value().step(u"b.own-work"_s)->commands, (std::vector<ProcedureCommand>{{u"b"_s, typed}}));
     EXPECT_EQ(cutOff(made), "No step cuts users off.");
-    for (const QString &refused : {u"true\nfalse"_s, u"ls \x1b[2K"_s, QString(2000, u'x'),
-                                   u"UPDATE_TOOL_PASSWORD=hunter2222 bin/wso2update_linux"_s}) {
+    for (const QString &refused :
+         {u"true\nfalse"_s, u"ls \x1b[2K"_s, QString(2000, u'x'), u"wso2update_linux -u ann -p Hunter22x"_s,
+          u"UPDATE_TOOL_PASSWORD=hunter2222 bin/wso2update_linux"_s}) {
         request.values[u"command"_s] = refused;
         EXPECT_FALSE(planned(request, "generic", {u"web"_s}).steps->ok()) << qPrintable(refused);
     }
@@ -140,6 +141,28 @@ TEST_F(Maintain, IsNoWayAroundTheRulesOfAnUpgrade)
     EXPECT_EQ(prepared(patching(u"10.5.1"_s)).decision, Plan::Decision::Refuse);
     EXPECT_EQ(planned(patching(u"2.4.3"_s), "portus", {QString()}).decision, Plan::Decision::Refuse);
     EXPECT_TRUE(planned(rebooting(), "portus", {QString()}).steps->value().gate(u"a.reboot.before.safe-to-start"_s));
+}
+
+TEST_F(Maintain, AGeneralUpdateComesWithAWarningForAPackage)
+{
+    EXPECT_TRUE(findReason(planned(patching(), "gitlab", {QString()}).plan, PlanReason::Kind::OwnUpgrade));
+    EXPECT_FALSE(findReason(planned(rebooting(), "gitlab", {QString()}).plan, PlanReason::Kind::OwnUpgrade));
+}
+
+TEST_F(Maintain, AServiceBesideRailsIsRebootedWithItButRestartedAlone)
+{
+    Bench site(2);
+    site.file = ClusterFile::parse(R"({"schema": 1, "name": "site", "product": "gitlab", "nodes": [
+        {"name": "a", "url": "http://10.0.0.1"}, {"name": "b", "url": "http://10.0.0.1:9236", "role": "gitaly"}]})",
+                                   {})
+                    .value();
+    site.pingAll();
+    const auto steps = [&site](const ProcedureRequest &request) {
+        return prepare(*site.state(), {.choices = request}, GuideRules::load(site.file.product)).steps->value();
+    };
+    EXPECT_EQ(stepIds(steps(rebooting())), "a.reboot a.check-boot a.prove a.soak verify-running");
+    EXPECT_EQ(steps({.procedure = u"restart"_s, .strategy = u"one"_s, .node = u"b"_s}).steps.at(0).commands.at(0).run,
+              u"sudo gitlab-ctl stop gitaly");
 }
 
 TEST_F(Maintain, AVersionThatChangedUnaskedKeepsTheNodeFromItsUsers)
