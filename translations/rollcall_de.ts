@@ -21088,7 +21088,7 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     </message>
     <message>
         <source>Co&amp;mmand:</source>
-        <translation>&amp;Befehl:</translation>
+        <translation>Be&amp;fehl:</translation>
     </message>
     <message>
         <source>Re&amp;boot</source>

@@ -411,6 +411,17 @@ TEST_F(GuidePageTest, ALinkRestartsOnlyItsNodeAndBringsItsSettings)
     EXPECT_TRUE(find<QPushButton>(u"guideStart"_s)->isEnabled());
 }
 
+TEST_F(GuidePageTest, MaintenanceTakesACommandAndARebootButNotTheUpgradesVersion)
+{
+    Q_EMIT open().wanted({.page = u"guide"_s, .search = u"maintain"_s});
+    EXPECT_EQ(find<QLineEdit>(u"guideOwnVersion"_s)->text(), QString());
+    find<QLineEdit>(u"guideCommand"_s)->insert(u"sudo patch-all"_s);
+    find<QCheckBox>(u"guideReboots"_s)->click();
+    settle();
+    EXPECT_TRUE(shows(u"Run your command on app1"_s) && shows(u"Reboot app1"_s));
+    EXPECT_TRUE(find<QPushButton>(u"guideStart"_s)->isEnabled());
+}
+
 TEST_F(GuidePageTest, PlanAndStartDialogSayFirstThatThereIsDowntime)
 {
     Q_EMIT open().wanted({.page = u"guide"_s, .search = u"config-change FileSettings.DriverName"_s});

@@ -217,7 +217,8 @@ NodeResult restarted(const Judging &judging, const TargetState &node)
                      "{nodes} were restarted.",
                      {},
                      last->at};
-    if (judging.context.stopped) {
+    const bool isReboot = judging.gate.expected == "host"_L1;
+    if (judging.context.stopped && !isReboot) {
         const auto proven = judging.context.stopped->find(nameOf(node));
         if (proven != judging.context.stopped->end() && last->at > proven->second)
             return holds;
@@ -236,7 +237,7 @@ NodeResult restarted(const Judging &judging, const TargetState &node)
             return holds;
         isUnsure = isUnsure || restart.at > since;
     }
-    if (judging.gate.expected == "host"_L1) { // the next step proves the boot, so here a gap is enough
+    if (isReboot) { // the next step proves the boot, so here a gap is enough
         const Reachability &reach = node.facts.reachability;
         if (reach.answersSince > since && reach.beganWhileWatched)
             return {Verdict::Holds,

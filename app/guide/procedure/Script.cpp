@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/Script.h"
+#include <QSet>
+#include <algorithm>
 
 #include <span>
 
@@ -19,6 +21,8 @@ QString brokenIntoLines(const QString &command)
     qsizetype depth = 0;
     for (qsizetype i = 0; i < command.size(); ++i) {
         const QChar c = command[i];
+        if (c == u'#' && quote.isNull() && (i == 0 || command[i - 1] == u' ')) // a break would end the comment
+            return lines + command.sliced(i);
         const bool isLong = lines.size() - lines.lastIndexOf(u'\n') > LongLine;
         if (c == u' ' && quote.isNull() &&
             (lines.endsWith(" &&"_L1) || lines.endsWith(" ||"_L1) || (isLong && lines.endsWith(" |"_L1)))) {
@@ -53,9 +57,7 @@ QString chained(std::span<const ProcedureCommand> commands)
     return brokenIntoLines(links.join(u" && "_s));
 }
 
-} // namespace
-
-std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
+std::vector<HostScript> scriptsByHost(std::span<const ProcedureCommand> commands)
 {
     QStringList hosts;
     QMap<QString, std::vector<ProcedureCommand>> byHost;
@@ -78,6 +80,24 @@ std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
         else
             scripts.push_back(std::move(script));
     }
+    return scripts;
+}
+
+} // namespace
+
+std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
+{
+    std::vector<HostScript> scripts;
+    auto open = commands.begin();
+    QSet<QString> earlier;
+    for (auto first = open, end = open; first != commands.end(); first = end) {
+        QSet<QString> hosts;
+        for (; end != commands.end() && (end->title.isEmpty() || end->title == first->title); ++end)
+            hosts.insert(end->host);
+        if (std::exchange(earlier, hosts) != hosts) // some have to wait for the others
+            std::ranges::move(scriptsByHost({std::exchange(open, first), first}), std::back_inserter(scripts));
+    }
+    std::ranges::move(scriptsByHost({open, commands.end()}), std::back_inserter(scripts));
     return scripts;
 }
 

@@ -14,7 +14,8 @@ struct HostScript
 };
 
 /// One script for each host, in the order in which they are first named. Hosts with the same script share an entry.
-/// Pasted into a shell, a script is read as a whole and stops at its first failure.
+/// Pasted into a shell, a script is read as a whole and stops at its first failure. A title with other hosts than
+/// the one before begins new scripts.
 std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands);
 /// For the terminal: `host$ command`, with titles as comments. Long commands take several lines.
 QStringList commandLines(const std::vector<ProcedureCommand> &commands);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanPage.h"
+#include "guide/procedure/Script.h"
 #include "unit/health/Bench.h"
 
 #include <gmock/gmock.h>
@@ -90,6 +91,15 @@ TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
             EXPECT_EQ(step.isByHand, !onlyReads && !step.commands.empty()) << step.id.toStdString();
         }
     }
+}
+
+TEST_F(GitLabSteps, NoScriptRestartsAHostBeforeTheRestore)
+{
+    run(u"18.2.8-ee"_s, {u"rails"_s, u"rails"_s});
+    const auto scripts = scriptsOf(to(u"18.5.7"_s).steps->value().step(u"app1.install-first"_s)->back.commands);
+    ASSERT_EQ(scripts.size(), 3U);
+    EXPECT_EQ(scripts[1].run, u"sudo gitlab-backup restore BACKUP=ID");
+    EXPECT_EQ(scripts[2].host, u"app1, app2");
 }
 
 TEST_F(GitLabSteps, AContainerIsCheckedFromInside)

@@ -3,6 +3,7 @@
 #include "RolloutBench.h"
 #include "guide/plan/PlanOutline.h"
 #include "guide/plan/PlanWording.h"
+#include "guide/procedure/Script.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/soak/Hold.h"
 
@@ -80,6 +81,7 @@ TEST_F(Maintain, RunsTheUsersCommandAsItWasTyped)
               "a.drain a.own-work a.prove a.undrain a.soak b.drain b.own-work b.prove b.undrain b.soak verify-running");
     EXPECT_EQ(made.steps->value().step(u"b.own-work"_s)->commands, (std::vector<ProcedureCommand>{{u"b"_s, typed}}));
     EXPECT_EQ(cutOff(made), "No step cuts users off.");
+    EXPECT_EQ(scriptsOf({{u"a"_s, u"true # and && not this"_s}}).at(0).run, u"true # and && not this");
     for (const QString &refused :
          {u"true\nfalse"_s, u"ls \x1b[2K"_s, QString(2000, u'x'), u"wso2update_linux -u ann -p Hunter22x"_s,
           u"UPDATE_TOOL_PASSWORD=hunter2222 bin/wso2update_linux"_s}) {
