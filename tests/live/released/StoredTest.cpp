@@ -129,8 +129,11 @@ TEST_P(Stored, AgreementsStillCoverTheirCommands)
     file.ssh.proxy.clear(); // nothing was agreed for the proxy
     ASSERT_EQ(hostAgreementsFor(file).size(), 2U);
     const QRegularExpression released(QString::fromLatin1(release.agreedCommands));
+    // No release read these files, so they are asked for along with the changed commands.
+    const QRegularExpression withoutNewFiles(
+        u"^(?!.*(deployment.toml|gitlab.rb|production_json|db-migrate|/(gitaly|praefect|postgresql|redis|reconfigure)/))"_s);
     for (const Agreement &added : awaitedHostAgreements(file, agreements))
-        EXPECT_EQ(added.name.split(u'\n').filter(released), QStringList());
+        EXPECT_EQ(added.name.split(u'\n').filter(released).filter(withoutNewFiles), QStringList());
 
     if (!isFirstRelease()) {
         const ClusterFile nginx = cluster(u"nginx.json"_s);
@@ -145,7 +148,7 @@ TEST_P(Stored, AgreementsStillCoverTheirCommands)
     }
     const std::vector<Agreement> awaited = awaitedHostAgreements(file, agreements);
     ASSERT_EQ(awaited.size(), 2U);
-    QStringList commands = awaited.front().name.split(u'\n').filter(released);
+    QStringList commands = awaited.front().name.split(u'\n').filter(released).filter(withoutNewFiles);
     // No release had these, so they are asked for along with the changed ones.
     commands.removeIf([](const QString &each) {
         return each.contains(u"_TRANSPORT=kernel") || each.contains(u"-C java") || each.contains(u"notifications.log");

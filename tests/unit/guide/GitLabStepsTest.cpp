@@ -65,6 +65,7 @@ TEST_F(GitLabSteps, OneHostKeepsItsEditionAndIsNeverRolled)
                          "app1.install-first app1.check-again app1.verify-web try app1.await-background");
     EXPECT_THAT(command(made, u"app1.install-first"_s), HasSubstr("gitlab-ce=18.5.7-ce.0"));
     EXPECT_THAT(page(made), HasSubstr("to 18.5.7\nThese steps follow the vendor's documents"));
+    EXPECT_TRUE(findReason(made.plan, PlanReason::Kind::BackgroundMigrations)) << "they were not seen";
     EXPECT_THAT(page(made), HasSubstr("From step 7 on, the only way back is to restore"));
     EXPECT_EQ(to(u"18.3.6"_s, u"upgrade"_s).plan.decision, Plan::Decision::Refuse);
     run(u"18.2.8"_s, {u"rails"_s});

@@ -167,7 +167,8 @@ TEST_P(SecretGateTest, WithoutAnAgreementNothingIsReadAndNothingSecretIsAsked)
         const QByteArray content = contentOf(*probe);
         EXPECT_FALSE(content.contains("s3cret") || content.contains("client.pem")) << probe->id.toStdString();
         if (probe->isHttp())
-            EXPECT_EQ(probe->http().method, "GET") << probe->id.toStdString();
+            EXPECT_EQ(probe->http().method, probe->id.startsWith(u"migrations") ? "HEAD" : "GET")
+                << probe->id.toStdString();
     }
     EXPECT_FALSE(m_gate->canaryMayRun() && GetParam() == u"mattermost"_s);
     for (int i = 0; i < file.targetCount(); ++i) {
