@@ -18015,10 +18015,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Ein reconfigure holt sie nicht nach. Führen Sie dies in tmux oder screen aus.</translation>
     </message>
     <message>
-        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
-        <translation>Das reconfigure lädt Gitaly oder Praefect neu, ohne Anfragen zu verlieren; daher starten nur die übrigen Dienste neu.</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>Anfragen</translation>
     </message>
@@ -18213,6 +18209,26 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>Die anderen Teile von GitLab auf seinem Host laufen weiter.</translation>
+    </message>
+    <message>
+        <source>Do not pull or install a new version of the product. Starting one before its migrations would empty the database.</source>
+        <translation>Laden oder installieren Sie keine neue Version des Produkts. Startet sie vor ihren Migrationen, wird die Datenbank geleert.</translation>
+    </message>
+    <message>
+        <source>A backup through PgBouncer can take GitLab down. If you use PgBouncer, run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup on each Rails host until you are done.</source>
+        <translation>Eine Sicherung über PgBouncer kann GitLab lahmlegen. Wenn Sie PgBouncer verwenden, setzen Sie für gitlab-backup im nächsten Schritt GITLAB_BACKUP_PGHOST und GITLAB_BACKUP_PGPORT auf die primäre Datenbank. Auch das Paket kann Sicherungen erstellen; legen Sie daher für die Dauer des Upgrades auf jedem Rails-Host die leere Datei /etc/gitlab/skip-auto-backup an.</translation>
+    </message>
+    <message>
+        <source>Keep backups away from PgBouncer</source>
+        <translation>PgBouncer bei Sicherungen umgehen</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect, so only the other services are restarted. Long-running Git requests may still be dropped.</source>
+        <translation>Das reconfigure lädt Gitaly oder Praefect neu; daher starten nur die übrigen Dienste neu. Lange laufende Git-Anfragen können trotzdem abbrechen.</translation>
+    </message>
+    <message>
+        <source>Will every backup connect directly to PostgreSQL?</source>
+        <translation>Verbindet sich jede Sicherung direkt mit PostgreSQL?</translation>
     </message>
 </context>
 <context>

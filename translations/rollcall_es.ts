@@ -18015,10 +18015,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Reconfigurar no las aplica. Ejecute esto en tmux o screen.</translation>
     </message>
     <message>
-        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
-        <translation>Reconfigurar recarga Gitaly o Praefect sin perder solicitudes, por lo que solo se reinician los demás servicios.</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>Solicitudes</translation>
     </message>
@@ -18213,6 +18209,26 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>Las demás partes de GitLab en su host siguen funcionando.</translation>
+    </message>
+    <message>
+        <source>Do not pull or install a new version of the product. Starting one before its migrations would empty the database.</source>
+        <translation>No descargue ni instale una versión nueva del producto. Iniciarla antes de sus migraciones vaciaría la base de datos.</translation>
+    </message>
+    <message>
+        <source>A backup through PgBouncer can take GitLab down. If you use PgBouncer, run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup on each Rails host until you are done.</source>
+        <translation>Una copia de seguridad a través de PgBouncer puede dejar GitLab fuera de servicio. Si usa PgBouncer, ejecute el gitlab-backup del paso siguiente con GITLAB_BACKUP_PGHOST y GITLAB_BACKUP_PGPORT apuntando a la base de datos primaria. El paquete también puede hacer copias, así que mantenga un archivo vacío /etc/gitlab/skip-auto-backup en cada host de Rails hasta terminar.</translation>
+    </message>
+    <message>
+        <source>Keep backups away from PgBouncer</source>
+        <translation>Evitar PgBouncer en las copias de seguridad</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect, so only the other services are restarted. Long-running Git requests may still be dropped.</source>
+        <translation>Reconfigurar recarga Gitaly o Praefect, por lo que solo se reinician los demás servicios. Aun así, las solicitudes de Git largas pueden interrumpirse.</translation>
+    </message>
+    <message>
+        <source>Will every backup connect directly to PostgreSQL?</source>
+        <translation>¿Se conectarán todas las copias de seguridad directamente a PostgreSQL?</translation>
     </message>
 </context>
 <context>

@@ -18015,10 +18015,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Reconfigurer ne les rattrape pas. Lancez ceci dans tmux ou screen.</translation>
     </message>
     <message>
-        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
-        <translation>Reconfigurer recharge Gitaly ou Praefect sans perdre de requêtes&#xa0;; seuls les autres services sont donc redémarrés.</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>Requêtes</translation>
     </message>
@@ -18213,6 +18209,26 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>Les autres composants de GitLab sur son hôte continuent de fonctionner.</translation>
+    </message>
+    <message>
+        <source>Do not pull or install a new version of the product. Starting one before its migrations would empty the database.</source>
+        <translation>Ne téléchargez et n’installez aucune nouvelle version du produit. La démarrer avant ses migrations viderait la base de données.</translation>
+    </message>
+    <message>
+        <source>A backup through PgBouncer can take GitLab down. If you use PgBouncer, run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup on each Rails host until you are done.</source>
+        <translation>Une sauvegarde qui passe par PgBouncer peut mettre GitLab en panne. Si vous utilisez PgBouncer, lancez le gitlab-backup de l’étape suivante avec GITLAB_BACKUP_PGHOST et GITLAB_BACKUP_PGPORT pointant vers la base primaire. Comme le paquet peut aussi faire des sauvegardes, gardez un fichier vide /etc/gitlab/skip-auto-backup sur chaque hôte Rails jusqu’à la fin.</translation>
+    </message>
+    <message>
+        <source>Keep backups away from PgBouncer</source>
+        <translation>Contourner PgBouncer pour les sauvegardes</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect, so only the other services are restarted. Long-running Git requests may still be dropped.</source>
+        <translation>Reconfigurer recharge Gitaly ou Praefect&#xa0;; seuls les autres services sont donc redémarrés. Les requêtes Git longues peuvent tout de même être interrompues.</translation>
+    </message>
+    <message>
+        <source>Will every backup connect directly to PostgreSQL?</source>
+        <translation>Chaque sauvegarde se connectera-t-elle directement à PostgreSQL&#xa0;?</translation>
     </message>
 </context>
 <context>

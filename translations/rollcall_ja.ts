@@ -17799,10 +17799,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>reconfigure では実行されません。tmux か screen の中で実行してください。</translation>
     </message>
     <message>
-        <source>Reconfiguring reloads Gitaly or Praefect without dropping requests, so only the other services are restarted.</source>
-        <translation>reconfigure はリクエストを落とさずに Gitaly や Praefect を再読み込みするため、ほかのサービスだけを再起動します。</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>リクエスト</translation>
     </message>
@@ -17997,6 +17993,26 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>同じホスト上のGitLabの他の部分は動作を続けます。</translation>
+    </message>
+    <message>
+        <source>Do not pull or install a new version of the product. Starting one before its migrations would empty the database.</source>
+        <translation>製品の新しいバージョンを取得したりインストールしたりしないでください。マイグレーションの前に起動すると、データベースが空になります。</translation>
+    </message>
+    <message>
+        <source>A backup through PgBouncer can take GitLab down. If you use PgBouncer, run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup on each Rails host until you are done.</source>
+        <translation>PgBouncer 経由でバックアップすると、GitLab が停止するおそれがあります。PgBouncer を使っている場合は、GITLAB_BACKUP_PGHOST と GITLAB_BACKUP_PGPORT にプライマリデータベースを指定して、次のステップの gitlab-backup を実行してください。パッケージもバックアップを取ることがあるため、完了するまで各 Rails ホストに空の /etc/gitlab/skip-auto-backup を置いてください。</translation>
+    </message>
+    <message>
+        <source>Keep backups away from PgBouncer</source>
+        <translation>バックアップで PgBouncer を迂回する</translation>
+    </message>
+    <message>
+        <source>Reconfiguring reloads Gitaly or Praefect, so only the other services are restarted. Long-running Git requests may still be dropped.</source>
+        <translation>reconfigure が Gitaly や Praefect を再読み込みするため、ほかのサービスだけを再起動します。それでも、時間のかかる Git リクエストは切断されることがあります。</translation>
+    </message>
+    <message>
+        <source>Will every backup connect directly to PostgreSQL?</source>
+        <translation>バックアップはすべて PostgreSQL に直接接続しますか？</translation>
     </message>
 </context>
 <context>

@@ -90,6 +90,7 @@ constexpr std::array Phases{
     Name{"compare-secrets"_L1, QT_TRANSLATE_NOOP("GuideWords", "Secrets")},
     Name{"compare-new-secrets"_L1, QT_TRANSLATE_NOOP("GuideWords", "Secrets")},
     Name{"fetch"_L1, QT_TRANSLATE_NOOP("GuideWords", "Download")},
+    Name{"avoid-pgbouncer"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
     Name{"save"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
     Name{"choose-migrator"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
     Name{"reset-migrator"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},

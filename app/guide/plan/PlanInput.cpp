@@ -5,6 +5,7 @@
 #include "base/Edition.h"
 #include "cluster/Roles.h"
 #include "health/state/Databases.h"
+#include "health/state/FileSettings.h"
 
 #include <QVersionNumber>
 #include <algorithm>
@@ -27,7 +28,6 @@ std::optional<QString> factNamed(const QString &name, const ClusterFacts &facts)
     const auto found = facts.find(name);
     if (found != facts.end())
         return *found;
-
     if (name.startsWith("key."_L1) && facts.contains(u"keys"_s))
         return u"unset"_s;
     // Who lists its plugins lists all that are installed.
@@ -84,13 +84,13 @@ void learnPlugins(ClusterFacts &facts, const PluginsFact &plugins)
 /// Returns whether the node's settings file was read and understood in full.
 bool learnKeys(ClusterFacts &facts, const TargetFacts &node)
 {
-    const QJsonObject file = node.inspected[u"settings"].toObject();
-    const QStringList keys = file[u"values"].toObject().keys() + file[u"unknown"].toVariant().toStringList();
+    const FileSettings file = FileSettings::of(node);
+    const QStringList keys = file.values.keys() + file.unknown;
     for (const QString &key : keys) {
         for (const int depth : {0, 1})
             facts.insert(u"key."_s + key.section(u'.', 0, depth), u"set"_s);
     }
-    return file.contains(u"values") && file[u"lines"].toArray().isEmpty();
+    return file.isRead && file.lines.isEmpty();
 }
 
 ClusterFacts factsOf(const TargetFacts &node)

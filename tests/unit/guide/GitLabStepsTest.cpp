@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanPage.h"
 #include "guide/procedure/Script.h"
+#include "health/state/FileSettings.h"
 #include "unit/health/Bench.h"
 
+#include <QProcess>
+#include <QTemporaryDir>
 #include <gmock/gmock.h>
 
 namespace rollcall::test {
@@ -94,6 +97,29 @@ TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
     }
 }
 
+TEST_F(GitLabSteps, SeveralHostsAreAskedAboutPgBouncerBeforeAnyBackup)
+{
+    run(u"18.2.8-ee"_s, {u"rails"_s, u"rails"_s});
+    for (const QString &procedure : {u"upgrade"_s, u"upgrade-with-downtime"_s})
+        EXPECT_THAT(ids(to(u"18.3.6"_s, procedure)), HasSubstr("all.fetch app1.avoid-pgbouncer app1.save"));
+}
+
+// gitlab-ctl has restart-except only from 17.2.
+TEST_F(GitLabSteps, ARollingUpgradeRestartsAllButTheStorageServices)
+{
+    run(u"16.10.10-ee"_s, {u"rails"_s, u"rails"_s, u"gitaly"_s});
+    const QTemporaryDir services;
+    for (const QString &name : {u"consul"_s, u"gitaly"_s, u"logrotate"_s, u"praefect"_s})
+        ASSERT_TRUE(QDir(services.path()).mkdir(name));
+    const QString line = QString::fromStdString(command(to(u"16.11.10"_s, u"upgrade"_s), u"app3.roll-storage"_s));
+    QProcess shell;
+    shell.start(u"sh"_s, {u"-c"_s, line.section(u"reconfigure && "_s, -1)
+                                       .replace(u"/opt/gitlab/service"_s, services.path())
+                                       .replace(u"sudo gitlab-ctl"_s, u"echo"_s)});
+    ASSERT_TRUE(shell.waitForFinished());
+    EXPECT_EQ(shell.readAll().toStdString(), "restart consul\nrestart logrotate\nUpgraded to 16.11.10.\n");
+}
+
 TEST_F(GitLabSteps, NoScriptRestartsAHostBeforeTheRestore)
 {
     run(u"18.2.8-ee"_s, {u"rails"_s, u"rails"_s});
@@ -127,7 +153,8 @@ TEST_F(GitLabSteps, JudgesPostgreSqlAndRemovedKeys)
     EXPECT_THAT(ids(to(u"18.2.8"_s)), HasSubstr("check-postgres"));
     EXPECT_THAT(page(to(u"18.2.8"_s)), HasSubstr("check-config"));
     const auto set = [this](const QString &key) {
-        bench->answer(1, u"settings"_s, {InspectionFact{u"settings"_s, {{u"values"_s, QJsonObject{{key, 1}}}}}});
+        const FileSettings file{.file = u"gitlab.rb"_s, .isRead = true, .values = {{key, 1}}};
+        bench->answer(1, u"settings"_s, {InspectionFact{SettingsTopic, file.toJson()}});
     };
     set(u"git_data_dirs.default.path"_s);
     EXPECT_EQ(to(u"18.2.8"_s).plan.decision, Plan::Decision::Refuse);
@@ -154,6 +181,8 @@ TEST_F(GitLabSteps, NeitherTheCommandItselfNorAPartOfTheOutputIsProof)
     EXPECT_FALSE(proves(u"save"_s, u"The data is saved."_s));
     EXPECT_TRUE(proves(u"save"_s, u"The data is saved.\r\n The secrets are saved.\r\n"_s));
     EXPECT_FALSE(proves(u"check-keys"_s, u"Skipping config check.\nNo removed setting is in use."_s));
+    EXPECT_FALSE(proves(u"check-keys"_s, u"Malformed configuration JSON file found.\nNo removed setting is in use."_s));
+    EXPECT_TRUE(proves(u"check-keys"_s, u"No removed setting is in use."_s));
     EXPECT_FALSE(proves(u"check-background"_s, u"All finished.\nUnfinished: Backfill"_s));
     EXPECT_TRUE(proves(u"check-background"_s, u"All finished."_s));
     EXPECT_FALSE(proves(u"install-first"_s, u"Upgrade complete!"_s));
