@@ -115,11 +115,10 @@ void judgeOwnUpgrade(Plan &plan, const ProcedureRequest &stage, const ClusterSta
     if (to.isEmpty() && data && !onlyReboots &&
         state.file->settings(TargetId{0}).install.kind == InstallSettings::Kind::Package)
         addReason(plan, {OwnUpgrade, Warning});
-    if (to.isEmpty() || (wanted && wanted == plan.from))
-        return;
-    if (!RestartRisk::of(plan.product).component.isEmpty())
-        return addReason(plan, {MigratesFirst, Refusal});
-    if (!data)
+    const bool isNew = !to.isEmpty() && (!wanted || wanted != plan.from);
+    if (!RestartRisk::of(plan.product).component.isEmpty() && (isNew || !onlyReboots))
+        return addReason(plan, {MigratesFirst, isNew ? Refusal : Warning});
+    if (!isNew || !data)
         return;
     if (const GateResult seen = judgeBackgroundMigrations(state); !data->stops.empty() && !seen.holds())
         addReason(plan, {BackgroundMigrations,

@@ -132,6 +132,9 @@ const char *sentenceOf(const PlanReason &reason)
                          "Wording",
                          "Maintenance makes no backup and checks no migrations. A guided upgrade to {to} does both.");
     case Kind::MigratesFirst:
+        if (reason.weight != PlanReason::Weight::Refusal)
+            return QT_TRANSLATE_NOOP("Wording", "Do not pull or install a new version of the product. Starting one "
+                                                "before its migrations would empty the database.");
         return QT_TRANSLATE_NOOP("Wording", "Starting a new version before its migrations would empty the database. "
                                             "Stop all nodes, make a backup and migrate by hand.");
     case Kind::CannotStart:

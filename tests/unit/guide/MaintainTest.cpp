@@ -151,6 +151,16 @@ TEST_F(Maintain, AGeneralUpdateComesWithAWarningForAPackage)
     EXPECT_FALSE(findReason(planned(rebooting(), "gitlab", {QString()}).plan, PlanReason::Kind::OwnUpgrade));
 }
 
+TEST_F(Maintain, ACommandThatMightPullANewPortusComesWithAWarning)
+{
+    const Plan plan = planned(patching(), "portus", {QString(), QString()}).plan;
+    const PlanReason *warning = findReason(plan, PlanReason::Kind::MigratesFirst);
+    ASSERT_TRUE(warning);
+    EXPECT_EQ(plan.decision, Plan::Decision::Warn);
+    EXPECT_THAT(PlanWording(Wording()).reason(*warning).toStdString(), HasSubstr("Do not pull or install"));
+    EXPECT_FALSE(findReason(planned(rebooting(), "portus", {QString()}).plan, PlanReason::Kind::MigratesFirst));
+}
+
 TEST_F(Maintain, AServiceBesideRailsIsRebootedWithItButRestartedAlone)
 {
     Bench site(2);
