@@ -88,8 +88,9 @@ NodeResult judgeHealth(const Known<HealthFact> &known)
     QStringList good;
     QStringList bad;
     for (const Component &component : health.components) {
-        if (!component.isOptional)
-            (component.ok ? good : bad).append(component.name);
+        QStringList &names = component.ok ? good : bad;
+        if (!component.isOptional && !names.contains(component.name)) // GitLab checks each use of Redis
+            names.append(component.name);
     }
     if (!bad.isEmpty())
         return {Verdict::NotYet,

@@ -128,6 +128,7 @@ TEST_F(RehearsedProduct, OneGitLabHostTakesPastedProofAndIsRestored)
     ASSERT_TRUE(prints("[2/"));
     follow({.confirmsManual = true});
     ASSERT_TRUE(prints("   complete"));
+    EXPECT_TRUE(prints("gl1 is healthy, and so are redis, database, gitaly and master.", 0s));
     follow({.confirmsManual = true, .rollsBack = true});
     ASSERT_TRUE(prints("gitlab-backup restore"));
     ASSERT_TRUE(prints("   complete"));
