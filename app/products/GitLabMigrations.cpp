@@ -18,11 +18,8 @@ std::vector<probes::Question> migrationProbes(const ClusterFile &file, const pro
             return {};
     }
     const auto probe = [&](const char *id, const char *query) {
-        probes::Question question = target.get({.id = id,
-
-                                                .path = "/api/v4/admin/batched_background_migrations",
-                                                .query = query,
-                                                .isOnDemand = true});
+        probes::Question question = target.get(
+            {.id = id, .path = "/api/v4/admin/batched_background_migrations", .query = query, .isOnDemand = true});
         question.spec->isSlowByNature = true;
         return question;
     };

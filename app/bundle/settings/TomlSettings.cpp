@@ -45,7 +45,6 @@ static QJsonValue tomlValue(const toml::node &node, int depth, Assignments &resu
 
 Result<Assignments> readTomlSettings(const QString &text)
 {
-
     // The library recurses for each part of a dotted key, without a limit.
     constexpr qsizetype MostDots = 500;
     const QList<QStringView> lines = QStringView(text).split(u'\n');

@@ -242,7 +242,6 @@ RequiredStop readStop(const Field &row)
 {
     RequiredStop stop;
     stop.minor = row.at("minor"_L1).minor();
-
     stop.condition = readCondition(row);
     stop.source = row.at("source"_L1).text();
     return stop;
