@@ -75,8 +75,7 @@ QString CompareWords::gap(const InventoryComparison::Omission &omission)
 {
     using Reason = InventoryComparison::Reason;
     const QString nodes = list(omission.nodes).text;
-    const Wording wording = words::wording();
-    const Phrases phrases(wording.language(), nullptr);
+    const Phrases phrases(words::wording().language(), nullptr);
     if (const QString detail = omission.file.gap(phrases); !detail.isEmpty())
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, {{"clause", nodes}, {"why", detail}});
     switch (omission.reason) {

@@ -91,7 +91,7 @@ QString BundleLayout::ownerOfSettings(const BundleFile &file, bool isScrape) con
 {
     static const QRegularExpression subject(
         uR"(([-_./](gitlab|deployment|metrics))?\.(rb|toml|txt|prom)$|^(gitlab\.rb|deployment\.toml)[-_.](?!txt))"_s);
-    const QString folder = namingFolder(file.path);
+    QString folder = namingFolder(file.path);
     const bool isUsual =
         SettingsFormat::named(file.path) || file.path.section(u'/', -1).section(u'.', 0, 0) == u"metrics";
     if (!isUsual && !isScrape && !m_configured.empty() && (hasLogs() || m_configured.size() > 1))

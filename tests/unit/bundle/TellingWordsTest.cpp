@@ -3,6 +3,7 @@
 
 #include "bundle/archive/OpenedFiles.h"
 #include "bundle/findings/Judging.h"
+#include "support/Places.h"
 #include "support/PrintTo.h"
 
 #include <QDir>
