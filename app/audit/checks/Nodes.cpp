@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
 #include "cluster/Roles.h"
+#include "health/tracking/UserTraffic.h"
 #include "health/wording/CauseWording.h"
 
 #include <QHostAddress>
@@ -262,7 +263,13 @@ std::vector<Share> sharesWithoutOne(const AuditInput &input, const std::vector<c
             return facts && facts->*member ? std::optional(static_cast<double>(*(facts->*member))) : std::nullopt;
         };
     };
-    add(QT_TRANSLATE_NOOP("Wording", "processors"), host(&HostFacts::load), host(&HostFacts::processors));
+    // As on the board. A host's load also counts other programs and what waits for a disk, so it is the second choice.
+    add(
+        QT_TRANSLATE_NOOP("Wording", "processors"),
+        [](const TargetState &node) { return node.facts.traffic ? node.facts.traffic->cores() : std::nullopt; },
+        ofSeries(u"cpu_cores"_s));
+    if (shares.empty())
+        add(QT_TRANSLATE_NOOP("Wording", "processors"), host(&HostFacts::load), host(&HostFacts::processors));
     add(QT_TRANSLATE_NOOP("Wording", "database connections"), ofSeries(u"go_sql_in_use_connections"_s),
         ofSeries(u"go_sql_max_open_connections"_s));
     add(QT_TRANSLATE_NOOP("Wording", "open files"), ofSeries(u"open_fds"_s), ofSeries(u"max_fds"_s));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "AuditScenario.h"
 #include "cluster/RuleSettings.h"
+#include "health/tracking/UserTraffic.h"
 
 #include <functional>
 #include <set>
@@ -304,6 +305,29 @@ TEST(Audit, TheLastNodeIsNotComparedWithItself)
     AuditScenario scenario;
     scenario.ways[2] = scenario.ways[3] = Way::Refuses;
     EXPECT_EQ(scenario.check(u"same.version"_s).result, Check::Result::Unknown);
+}
+
+TEST(Audit, TheServersOwnCpuTimeCountsBeforeTheLoadOfItsHost)
+{
+    AuditScenario scenario;
+    scenario.hostSays(1, "LoadAverage=0.80", "LoadAverage=95.0");
+    ClusterState state = *scenario.state();
+    for (TargetStatePtr &target : state.targets) {
+        if (!target->settings.isNode())
+            continue;
+        const auto node = std::make_shared<TargetState>(*target);
+        MetricsFact &metrics = node->facts.metrics->value;
+        metrics.users.resize(1);
+        metrics.series.insert({{u"cpu_cores"_s, 2}, {u"cpu_seconds_total"_s, 100}});
+        const auto before = UserTraffic::after(nullptr, metrics, state.at - std::chrono::seconds(10));
+        metrics.series.insert(u"cpu_seconds_total"_s, 108);
+        node->facts.traffic = UserTraffic::after(before.get(), metrics, state.at);
+        target = node;
+    }
+    const std::vector<Check> checks = auditCluster(state, scenario.hostAnswers());
+    const Check &check = *std::ranges::find(checks, u"nodes.capacity"_s, &Check::id);
+    EXPECT_EQ(check.result, Check::Result::Pass);
+    EXPECT_DOUBLE_EQ(check.evidence[u"withoutOne"][u"processors"].toDouble(), 0.6);
 }
 
 TEST(Audit, NamesEachNodeWithWhatWasSeen)
