@@ -91,6 +91,11 @@ std::vector<HistoryEvent> ProblemTracker::changesBefore(const Problem &problem, 
     const qint64 began = problem.since.toMSecsSinceEpoch();
     std::vector<HistoryEvent> changes;
     std::ranges::copy_if(m_changes, std::back_inserter(changes), [&](const HistoryEvent &event) {
+        // What the guide changed on another node has an event of its own.
+        const auto isBlamed = [&](TargetId id) { return !file.isNode(id) || file.targetName(id) == event.target; };
+        if (event.kind == HistoryEvent::Kind::GuidedStep && !problem.blamed.empty() &&
+            std::ranges::none_of(problem.blamed, isBlamed))
+            return false;
         // Another probe may show a change a round later than its effect. But a later restart may be the cure.
         const qint64 delay = event.kind == HistoryEvent::Kind::Restart ? 0 : 2 * file.interval.count();
         return event.at >= began - LookBack.count() &&

@@ -90,6 +90,26 @@ TEST(Changes, ALoggedErrorIsBlamedOnOneThatCameJustBefore)
         EXPECT_TRUE(problemAround(key, u"a"_s, began).value(u"likelyChange").isNull()) << began;
 }
 
+TEST(Changes, TheGuidesWorkOnAnotherNodeIsLeftOut)
+{
+    Bench bench(3);
+    ProblemTracker tracker;
+    ClusterState state;
+    for (const int second : {10, 20, 30}) {
+        bench.at(second);
+        bench.pingAll();
+        state = *bench.state();
+        if (second == 20)
+            state.plannedWork.works = {{u"app1"_s, bench.utc()}, {u"app2"_s, bench.utc()}};
+        if (second == 30)
+            state.findings.push_back({Code::GoroutinesAbovePeers, Severity::Warning, {bench.id(2)}, {}, bench.utc()});
+        tracker.follow(state);
+    }
+    const std::vector<HistoryEvent> changes = diagnosisOf(state)->problems.at(0).changes;
+    ASSERT_EQ(changes.size(), 1U);
+    EXPECT_EQ(changes[0].target, u"app2"_s);
+}
+
 TEST(Changes, OneIsNotDatedByTheHashOfTheOneBefore)
 {
     Bench bench(1);
