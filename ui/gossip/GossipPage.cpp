@@ -3,6 +3,7 @@
 #include "ui/gossip/GossipPage.h"
 
 #include "diagnosis/VerdictWording.h"
+#include "health/state/SiteShape.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/gossip/BeliefPanel.h"
 #include "ui/models/CopyText.h"
@@ -104,6 +105,11 @@ QWidget *GossipPage::makeTools()
     connect(m_source, &SegmentedSwitch::activated, this,
             [this](int index) { setView(SwitchedViews.at(std::size_t(index))); });
     return m_tools;
+}
+
+bool GossipPage::appliesTo(const ClusterState &state) const
+{
+    return !isSingleServer(state) && !listingNodes(state).empty();
 }
 
 void GossipPage::showCluster(ClusterKey cluster)

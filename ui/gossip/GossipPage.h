@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/SiteShape.h"
 #include "health/wording/Wording.h"
 #include "ui/Page.h"
 #include "ui/models/BeliefMatrix.h"
@@ -28,7 +27,7 @@ class GossipPage final : public Page
 public:
     explicit GossipPage(const PageContext &context, QWidget *parent = nullptr);
 
-    bool appliesTo(const ClusterState &state) const override { return !isSingleServer(state); }
+    bool appliesTo(const ClusterState &state) const override;
     QString id() const override { return QStringLiteral("gossip"); }
     QString title() const override { return tr("Gossip"); }
     QString keywords() const override { return tr("who sees whom, members, matrix, split brain, partition"); }

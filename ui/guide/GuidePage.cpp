@@ -3,6 +3,7 @@
 #include "ui/guide/GuidePage.h"
 
 #include "alerts/ClusterAlerts.h"
+#include "cluster/Roles.h"
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
@@ -378,17 +379,21 @@ void GuidePage::showProgress(GuideSession &session)
         parts << tr("paused");
     if (const std::optional<TimeRange> left = session.rollout().timeLeft())
         parts << tr("%1 left for the other nodes").arg(guide_words::range(*left));
-    const auto serving = std::ranges::count_if(cluster->targets, [&state](const TargetStatePtr &target) {
+    const auto isForUsers = [&state](const TargetStatePtr &target) {
+        return servesUsers(target->settings) && state.plan->nodes.contains(target->settings.name);
+    };
+    const auto serving = std::ranges::count_if(cluster->targets, [&](const TargetStatePtr &target) {
         const QString &name = target->settings.name;
         const Known<HealthFact> *health = newestHealth(target->facts);
         const bool isAway = isOutOfProxy(state, name);
         const bool isLeftOut = std::ranges::any_of(target->findings, [](const Finding &finding) {
             return finding.code == Code::ProxyNodeNotReached && finding.severity != Severity::Info;
         });
-        return target->settings.isNode() && state.plan->nodes.contains(name) && !isAway && !isLeftOut &&
-               target->facts.reachability.isLive() && health && health->value.healthy != false;
+        return isForUsers(target) && !isAway && !isLeftOut && target->facts.reachability.isLive() && health &&
+               health->value.healthy != false;
     });
-    parts.insert(1, tr("nodes serving: %1 of %2").arg(serving).arg(state.plan->nodes.size()));
+    if (const auto all = std::ranges::count_if(cluster->targets, isForUsers); all > 0)
+        parts.insert(1, tr("nodes serving: %1 of %2").arg(serving).arg(all));
     if (session.rollout().impact().requests > 0)
         parts << guide_words::text(session.rollout().impact().requestsText());
     std::optional<StepAdvice> hazard = outageOf(session.rollout());
