@@ -234,7 +234,23 @@ TEST_F(BoardModelTest, DrawsGapsInTheTrendAsGaps)
     EXPECT_EQ(starts, 2);
     EXPECT_DOUBLE_EQ(tile->trend.back().x, 1);
     EXPECT_DOUBLE_EQ(tile->trendHighest, 200);
-    EXPECT_DOUBLE_EQ(tile->trendLowest, 100);
+}
+
+TEST(TrendScale, OnlyATileThatStandsOutLooksFull)
+{
+    const auto tileAt = [](double from, double highest) {
+        TileContent tile;
+        tile.trend = {{from, highest / 2}, {1, highest}};
+        tile.trendHighest = highest;
+        return tile;
+    };
+    TrendScale scale;
+    scale.add(tileAt(0.5, 169));
+    scale.add(tileAt(0.2, 181));
+    EXPECT_NEAR(181 / scale.top(), 0.55, 0.1);
+    scale.add(tileAt(0.7, 764));
+    EXPECT_NEAR(764 / scale.top(), 0.95, 0.05);
+    EXPECT_DOUBLE_EQ(scale.start, 0.2);
 }
 
 TEST_F(BoardModelTest, OfflineAndUnaskedAreSaid)

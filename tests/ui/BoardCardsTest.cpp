@@ -3,6 +3,7 @@
 #include "WindowFixture.h"
 #include "cluster/RuleSettings.h"
 #include "support/ClippedText.h"
+#include "ui/panels/ProblemSheet.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/Speech.h"
@@ -12,7 +13,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollBar>
-#include <QTableView>
 #include <gmock/gmock.h>
 
 using namespace Qt::StringLiterals;
@@ -75,8 +75,7 @@ TEST_F(BoardCardsTest, AFaultMovesNoCardAndNoneOfAFewTiles)
     window().resize(800, 600);
     settleLayouts();
     EXPECT_GT(child<QWidget>("doThisNow").y(), view().geometry().bottom());
-    EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
-    EXPECT_TRUE(child<QAbstractButton>("boardTrend.users").isChecked());
+    EXPECT_TRUE(child<QWidget>("boardUsersCard").isVisible());
 }
 
 TEST_F(BoardCardsTest, TilesAndChipsAreAsWideAsTheirNames)
@@ -123,7 +122,6 @@ TEST_F(BoardCardsTest, AMismatchShowsItsValuesAndLeadsToCompare)
                                              QJsonObject{{u"total"_s, 900}, {u"places"_s, QJsonArray{place}}});
     clusters.add(fixture);
     EXPECT_THAT(textOf("boardEvidence"), testing::ContainsRegex("app2.*10.10.1.*app1.*10.11.2"));
-    EXPECT_TRUE(child<QAbstractButton>("boardTrend.users").isChecked()) << "no chart tells of it";
     EXPECT_EQ(linkOf("to.compare").page, u"compare"_s);
 }
 
@@ -169,7 +167,8 @@ TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
 TEST_F(BoardCardsTest, StuckGoroutinesKeepTheirChart)
 {
     clusters.add(nodes(3).add(Code::GoroutinesWaiting, {1}, {{u"waiting"_s, 598}}));
-    EXPECT_TRUE(child<QAbstractButton>("boardTrend.chart").isChecked());
+    settleLayouts();
+    EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
 }
 
 TEST_F(BoardCardsTest, ACauseFromALogIsQuotedAndLeadsThere)
@@ -177,19 +176,88 @@ TEST_F(BoardCardsTest, ACauseFromALogIsQuotedAndLeadsThere)
     const QString line = u"listen tcp :8065: <b>address already in use"_s;
     const QJsonObject log{{u"code"_s, u"log.port_taken"_s}, {u"node"_s, u"app2"_s}, {u"logged"_s, line}};
     clusters.add(nodes(3).add(Code::NodeUnreachable, {1}, {{u"log"_s, log}}));
-    const auto *quote = child<QWidget>("boardEvidence").findChild<CodeBlock *>();
+    const auto *quote = child<QWidget>("boardQuotes").findChild<CodeBlock *>();
     ASSERT_NE(quote, nullptr);
     EXPECT_EQ(quote->code(), line);
     EXPECT_EQ(linkOf("to.logs").search, u"app2"_s);
 }
 
-TEST_F(BoardCardsTest, OfALargeMatrixOnlyTheBrokenPartIsShown)
+TEST_F(BoardCardsTest, TheMapFramesTheNodesThatSeeEachOtherAndMovesNoTile)
 {
-    clusters.add(nodes(30).agreed().believe(11, 20, Belief::Suspected).add(Code::GossipSuspect, {20}));
-    const QAbstractItemModel &matrix = *child<QTableView>("boardMatrix").model();
-    ASSERT_EQ(matrix.rowCount(), 3);
-    EXPECT_EQ(matrix.headerData(2, Qt::Horizontal).toString(), u"app21"_s);
-    EXPECT_EQ(matrix.headerData(1, Qt::Vertical).toString(), u"app12"_s) << "the one that suspects it";
+    const ClusterKey key = clusters.add(nodes(3).agreed());
+    settleLayouts();
+    const QRect before = placeOf(key, 1);
+    const auto framesOf = [&](ClusterFixture fixture) {
+        clusters.publish(key, fixture.state());
+        settleLayouts();
+        EXPECT_EQ(placeOf(key, 1), before);
+        return view().accessibleDescription().section(u". "_s, 1);
+    };
+    EXPECT_EQ(framesOf(nodes(3).agreed()), u"app1, app2, app3: See each other"_s);
+    EXPECT_FALSE(child<QWidget>("whoSeesWhom").isVisible()) << "the map says it";
+    EXPECT_EQ(framesOf(nodes(3).agreed().split({0, 2}, {1})),
+              u"app1, app3: See each other. app2: Sees no other node"_s);
+    EXPECT_EQ(framesOf(nodes(3).agreed().believe(0, 1, Belief::Dead, BeliefSource::Gossip)),
+              u"app1, app2, app3: Not all see each other"_s);
+    EXPECT_EQ(framesOf(nodes(3).agreed().staleLists(2, std::chrono::minutes(5))), u"app1, app2: See each other"_s);
+    EXPECT_EQ(framesOf(nodes(3).agreed().paused()), QString());
+}
+
+TEST_F(BoardCardsTest, AmongManyNodesTheCardLeadsToWhoSeesWhom)
+{
+    const ClusterKey key = clusters.add(nodes(30).agreed());
+    settleLayouts();
+    EXPECT_TRUE(child<QWidget>("whoSeesWhom").isVisible());
+    clusters.publish(key, nodes(30).agreed().believe(11, 20, Belief::Suspected).add(Code::GossipSuspect, {20}).state());
+    EXPECT_EQ(linkOf("to.gossip").page, u"gossip"_s);
+}
+
+TEST_F(BoardCardsTest, OneServerStandsBetweenItsProxyAndItsParts)
+{
+    const ClusterKey key = clusters.add(nodes(1));
+    settleLayouts();
+    EXPECT_LT(placeOf(key, 1).right(), placeOf(key, 0).left());
+    EXPECT_GT(child<QWidget>("boardParts").x(), view().x() + placeOf(key, 0).right());
+}
+
+TEST_F(BoardCardsTest, ProductsWithoutMemberListsHaveNoGossipPage)
+{
+    ClusterFixture fixture = nodes(3);
+    const ClusterKey key = clusters.add(fixture);
+    settleLayouts();
+    EXPECT_TRUE(child<QWidget>("rail.gossip").isVisible());
+    for (int node = 0; node < 3; ++node) {
+        fixture.target(node).settings.product = u"gitlab"_s;
+        fixture.target(node).settings.gossip.reset();
+        fixture.target(node).facts.specs.clear();
+    }
+    clusters.publish(key, fixture.state());
+    EXPECT_FALSE(child<QWidget>("rail.gossip").isVisible());
+}
+
+TEST(ProblemSheet, WhatHasNoRoomIsFoldedAndNothingIsLost)
+{
+    const QDateTime now(QDate(2026, 5, 4), QTime(12, 0));
+    ProblemStory story;
+    story.evidence = {{ProblemCheck::Result::Found, u"found"_s}, {ProblemCheck::Result::RuledOut, u"fine"_s}};
+    story.quotes = {{u"often"_s, 28}, {u"once"_s, 1}};
+    story.changes = {{now.addSecs(-90), u"old"_s}, {now.addSecs(-60), u"newer"_s}, {now, u"newest"_s}};
+    const auto textOf = [&](bool isBrief) {
+        ProblemSheet sheet;
+        sheet.addStory(story, 1, now.date(), isBrief);
+        QStringList parts;
+        for (const CardLines *lines : {&sheet.evidence, &sheet.quotes, &sheet.changes, &sheet.rest}) {
+            QStringList texts;
+            for (const CardLine &line : *lines) {
+                if (line.kind != CardLine::Kind::Section)
+                    texts << line.text;
+            }
+            parts << texts.join(u' ');
+        }
+        return parts.join(u" | ");
+    };
+    EXPECT_EQ(textOf(false), u"found | often once | newest newer | fine old"_s);
+    EXPECT_EQ(textOf(true), u"found | often | newest | fine once newer old"_s);
 }
 
 TEST_F(BoardCardsTest, NoTextInTheSideCardIsClipped)

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/PrintTo.h"
 #include "support/WholeWindow.h"
-#include "ui/models/BoardShape.h"
 #include "ui/models/PartGroup.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/tiles/BoardView.h"
@@ -10,6 +9,7 @@
 
 #include <QAbstractButton>
 #include <QApplication>
+#include <QJsonArray>
 #include <QTest>
 #include <gmock/gmock.h>
 
@@ -76,23 +76,26 @@ TEST_F(BoardPartsTest, TheKeyboardLeadsFromAPartToItsProblem)
     EXPECT_THAT(speech::textIn(child(u"boardWhy"_s)).toStdString(), testing::HasSubstr("app3"));
 }
 
-TEST_F(BoardPartsTest, APartThatAllNodesFailWithIsMarkedInsteadOfTheirLinks)
+TEST_F(BoardPartsTest, APartThatAllNodesFailWithIsMarkedAndLeadsTheWall)
 {
     fail(u"filestore"_s, {0, 1, 2});
     BoardPage &board = show();
     EXPECT_EQ(chips(), u"database, ok; files, critical"_s);
-    EXPECT_EQ(std::ranges::count(BoardShape::of(board.model()).nodes, BoardShape::Path::Works, &BoardShape::Part::down),
-              3);
     board.setWall(true);
     whole.settle();
     EXPECT_EQ(chips(), u"files, critical"_s);
+    EXPECT_LT(child(u"boardParts"_s).geometry().bottom(), board.view().y());
+    EXPECT_GT(child(u"boardParts"_s).findChild<QAbstractButton *>(u"files/"_s)->width(), board.view().width() * 0.9);
 }
 
-TEST_F(BoardPartsTest, ABrokenLinkNamesNoPartThatOnlyLacksTheDatabase)
+TEST_F(BoardPartsTest, ThePartThatGoroutinesWaitForIsNotGreen)
 {
-    fixture.unhealthyDatabase(0);
-    fail(u"ldap"_s, {0});
-    EXPECT_EQ(BoardShape::of(show().model()).nodes.front().label, u"Database"_s);
+    fixture.goroutineLeak(1);
+    const QJsonObject place{{u"place"_s, u"files"_s}, {u"waiting"_s, 610}, {u"excess"_s, true}};
+    fixture.target(1).facts.inspected.insert(u"goroutines",
+                                             QJsonObject{{u"total"_s, 900}, {u"places"_s, QJsonArray{place}}});
+    show();
+    EXPECT_EQ(chips(), u"database, ok; files, warning"_s);
 }
 
 TEST_F(BoardPartsTest, PartsStayInSightBelowManyNodes)
@@ -113,6 +116,8 @@ TEST(PartGroups, FailingOnesAreFoldedLast)
         std::ranges::transform(PartGroup::folded(groups, most), std::back_inserter(states), &PartGroup::state);
         return states;
     };
+    EXPECT_THAT(statesIn(9), testing::ElementsAre(Ok, Warning, Ok, Critical, Unknown));
+    EXPECT_TRUE(PartGroup::folded(groups, 9).back().isRest()) << "a part without evidence has no chip";
     EXPECT_THAT(statesIn(4), testing::ElementsAre(Ok, Warning, Critical, Unknown));
     EXPECT_THAT(statesIn(2), testing::ElementsAre(Critical, Warning));
     EXPECT_EQ(PartGroup::folded(groups, 1).at(0).parts.size(), 5U);

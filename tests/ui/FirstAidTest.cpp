@@ -122,14 +122,13 @@ TEST_F(FirstAidTest, TheShapeAndTheWholeFirstStepNeedNoScrolling)
 TEST_F(FirstAidTest, ALinkIsBrokenOnlyWhereThatWasObserved)
 {
     using enum BoardShape::Path;
-    fixture.breakDown(0).breakDown(1).unhealthyDatabase(2);
+    fixture.breakDown(0).breakDown(1);
     fixture.target(1).facts.reachability.failure = NetFailure::Timeout;
     const BoardShape shape = BoardShape::of(show().model());
     std::vector<BoardShape::Path> paths;
     for (const BoardShape::Part &node : shape.nodes)
-        paths.insert(paths.end(), {node.up, node.down});
-    ASSERT_THAT(paths, testing::ElementsAre(Broken, Unobserved, Unobserved, Unobserved, Works, Broken));
-    EXPECT_EQ(shape.nodes[2].label, u"Database"_s);
+        paths.push_back(node.up);
+    EXPECT_THAT(paths, testing::ElementsAre(Broken, Unobserved, Works));
 }
 
 TEST_F(FirstAidTest, NodesMayComeAndGo)

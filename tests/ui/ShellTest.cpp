@@ -221,12 +221,12 @@ TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     crash();
     whole.settle();
     EXPECT_THAT(child("doThisNow").findChild<QTextEdit *>()->toPlainText().toStdString(), HasSubstr("systemctl"));
-    EXPECT_FALSE(child("boardTrend").findChild<TimeChart *>()->isVisible());
+    EXPECT_TRUE(child("boardTrend").findChild<TimeChart *>()->isVisible()) << "the goroutines stay in view";
 
     whole.maker.mend(1);
     whole.run(3min);
     whole.settle();
-    EXPECT_TRUE(child("whoSeesWhom").isVisible());
+    EXPECT_TRUE(child("whatHappened").isVisible());
     ASSERT_TRUE(waitFor([this] { return text("boardChanges").find("· over") != std::string::npos; }));
     EXPECT_THAT(text("boardChanges"), HasSubstr("app2 was down"));
     EXPECT_THAT(text("whatHappened"), HasSubstr("100 %\navailable · watched for only"));

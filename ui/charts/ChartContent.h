@@ -57,6 +57,7 @@ struct ChartContent
     QString longestName;           ///< sizes the margin for the labels, equally in all charts of a cluster
     bool hasThreshold = false;     ///< whether it is drawn
     bool isThresholdFixed = false; ///< whether it cannot be dragged
+    bool hasFigures = true;        ///< whether the labels of outliers have their values
     std::optional<int> threshold;
     bool operator==(const ChartContent &) const = default;
 };

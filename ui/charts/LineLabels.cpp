@@ -48,7 +48,8 @@ std::vector<LineLabel> lineLabelsOf(const TimePlot &plot, const Colours &colours
             continue;
         }
         isAnyNamed = true;
-        const bool hasFigure = line.isOutlier && newest - last.at < 60'000; // an older one would pass for current
+        // An older one would pass for current.
+        const bool hasFigure = plot.content().hasFigures && line.isOutlier && newest - last.at < 60'000;
         labels.push_back({line.name, hasFigure ? trends::figure(content.unit, last.mean) : QString(), line.colour,
                           plot.yOf(last.mean)});
     }

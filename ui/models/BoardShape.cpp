@@ -3,16 +3,11 @@
 #include "ui/models/BoardShape.h"
 
 #include "cluster/Roles.h"
-#include "diagnosis/Diagnosis.h"
-#include "health/parts/PartKind.h"
-#include "health/parts/PartStates.h"
 #include "health/state/Databases.h"
+#include "health/tracking/BeliefBlocks.h"
 #include "ui/models/BoardModel.h"
-#include "ui/models/Words.h"
 
 namespace rollcall {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -24,46 +19,60 @@ bool suffers(const TargetState &target, Code code)
                                [code](const Finding &each) { return each.code == code && !each.isPlanned; });
 }
 
-BoardShape::Part serverPart(int row, const TargetState &server)
+bool isReplicaServer(const TargetState &server)
 {
     const DatabaseFact *status = statusOf(server.facts);
-    const bool isReplica = status ? status->isReplica : server.facts.databaseTrail.wasReplica.value_or(false);
-    const Path stream = suffers(server, Code::DatabaseReplicaDisconnected) ? Path::Broken
-                        : status && status->isStreaming                    ? Path::Works
-                                                                           : Path::Unobserved;
-    return {.row = row, .up = isReplica ? stream : Path::Unobserved, .isReplica = isReplica};
+    return status ? status->isReplica : server.facts.databaseTrail.wasReplica.value_or(false);
 }
 
-void linkNodes(BoardShape &shape, const BoardModel &model, const PartState &part)
+/// Absent if the node has no current list. Where its two lists disagree, the worse news counts.
+std::optional<bool> seesPeer(const TargetState &node, TargetId peer)
 {
-    // What all nodes fail with has a red chip, and their links are not to blame.
-    const bool isOfLink =
-        !part.type->isEach && (part.target.isValid() || part.failing.size() < servingNodeCount(*model.state(0).file));
-    for (BoardShape::Part &node : shape.nodes) {
-        const bool fails = std::ranges::count(part.failing, model.target(node.row)) > 0;
-        if (fails && isOfLink) {
-            node.down = Path::Broken;
-            node.label += (node.label.isEmpty() ? QString() : u", "_s) + partLabel(part, words::wording());
-        } else if (fails || std::ranges::count(part.working, model.target(node.row)) > 0) {
-            node.down = std::max(node.down, Path::Works);
+    std::optional<bool> sees;
+    for (const BeliefSource source : {BeliefSource::Api, BeliefSource::Gossip}) {
+        if (const BeliefRow *row = beliefRow(node, source); row && row->isCurrent && !isUndecided(row->belief(peer)))
+            sees = sees.value_or(true) && isMemberBelief(row->belief(peer));
+    }
+    return sees;
+}
+
+QString islandLabel(const std::vector<TargetId> &island, const BeliefShape &links)
+{
+    const auto has = [&island](TargetId node) { return std::ranges::count(island, node) > 0; };
+    if (island.size() == 1)
+        return std::ranges::any_of(links.loners, has) ? BoardShape::tr("Sees no other node")
+                                                      : BoardShape::tr("Seen by no node that it sees");
+    const bool lacksOne =
+        std::ranges::any_of(links.missing, [&has](const MissingLink &each) { return has(each.from) && has(each.to); });
+    return lacksOne ? BoardShape::tr("Not all see each other") : BoardShape::tr("See each other");
+}
+
+void addIslands(BoardShape &shape, const BoardModel &model, BeliefBlock block)
+{
+    const ClusterState &state = model.state(0);
+    shape.hasLists |= block.nodes.size() > 1;
+    const std::vector<TargetId> all = block.nodes;
+    std::erase_if(block.nodes, [&](TargetId node) {
+        return !state.target(node).facts.reachability.isLive() || std::ranges::any_of(all, [&](TargetId peer) {
+            return peer != node && !seesPeer(state.target(node), peer).has_value();
+        });
+    });
+    if (block.nodes.size() < 2 || state.isPaused || state.isOffline)
+        return;
+    const BeliefShape links = shapeOf(
+        block.nodes, [&state](TargetId from, TargetId to) { return seesPeer(state.target(from), to).value_or(false); });
+    const int group = int(shape.islands.size());
+    for (const std::vector<TargetId> &members : links.islands) {
+        BoardShape::Island island{.names = {}, .label = islandLabel(members, links), .group = group};
+        for (BoardShape::Part &node : shape.nodes) {
+            if (std::ranges::count(members, model.target(node.row)) == 0)
+                continue;
+            node.island = int(shape.islands.size());
+            island.names << model.tile(node.row)->name;
+            if (!links.isWhole())
+                island.state = std::max(island.state, model.tile(node.row)->state);
         }
-    }
-}
-
-void linkParts(BoardShape &shape, const BoardModel &model)
-{
-    std::ranges::stable_sort(shape.stores, {}, &BoardShape::Part::isReplica);
-    for (const PartState &part : diagnosedParts(model.state(0))) {
-        linkNodes(shape, model, part);
-        shape.hasOtherParts |= !part.target.isValid();
-        if (!shape.stores.empty() && part.target == model.target(shape.stores.front().row) &&
-            !(part.working.empty() && part.failing.empty()))
-            shape.stores.front().up = Path::Works;
-    }
-    // Without exactly one primary, nothing tells which server the nodes and the replicas use.
-    if (std::ranges::count(shape.stores, false, &BoardShape::Part::isReplica) != 1) {
-        for (BoardShape::Part &server : shape.stores)
-            server.up = Path::Unobserved;
+        shape.islands.push_back(std::move(island));
     }
 }
 
@@ -85,7 +94,6 @@ Path BoardShape::pathBetween(const TargetState &proxy, const TargetState &node)
 
 BoardShape BoardShape::of(const BoardModel &model)
 {
-
     if (model.isFiltered() || model.rowCount() != model.tileCount() + 1)
         return {};
     const ClusterState &state = model.state(0);
@@ -94,6 +102,7 @@ BoardShape BoardShape::of(const BoardModel &model)
     const auto proxy =
         std::ranges::find_if(state.targets, [](const TargetStatePtr &each) { return each->settings.isProxy; });
     BoardShape shape;
+    shape.hasProxy = proxy != state.targets.end();
     for (const TargetStatePtr &each : state.targets) {
         const TargetState &target = *each;
         const int row = model.rowOf(model.cluster(0), target.id);
@@ -103,15 +112,16 @@ BoardShape BoardShape::of(const BoardModel &model)
             shape.nodes.push_back(
                 {.row = row, .up = proxy == state.targets.end() ? Path::Unobserved : pathBetween(**proxy, target)});
         else if (target.settings.isDatabase)
-            shape.stores.push_back(serverPart(row, target));
+            shape.stores.insert(isReplicaServer(target) ? shape.stores.end() : shape.stores.begin(), {.row = row});
         else
-            shape.front.push_back({.row = row, .down = target.settings.isProxy ? Path::Works : Path::Unobserved});
+            shape.front.push_back({.row = row});
     }
     for (auto *chips : {&shape.front, &shape.stores}) {
         for (Part &chip : *chips)
             chip.letters = model.tile(chip.row)->detail().size();
     }
-    linkParts(shape, model);
+    for (BeliefBlock &block : beliefBlocks(state))
+        addIslands(shape, model, std::move(block));
     return shape;
 }
 

@@ -4,6 +4,8 @@
 
 #include "health/state/ClusterState.h"
 
+#include <QCoreApplication>
+
 namespace rollcall {
 
 class BoardModel;
@@ -16,26 +18,37 @@ struct BoardShape
     struct Part
     {
         int row = -1;               ///< in the model
-        Path up = Path::Unobserved; ///< to the tier above; of a replica, to its primary
-        Path down = Path::Unobserved;
-        bool isReplica = false;
-        QString label = {};    ///< of a node, what it cannot reach
-        qsizetype letters = 0; ///< in the detail of a chip, whose width follows it
+        Path up = Path::Unobserved; ///< of a node, from the proxy
+        int island = -1;            ///< of a node, among `islands`; -1: it is not known whom it sees
+        qsizetype letters = 0;      ///< in the detail of a chip, whose width follows it
         bool operator==(const Part &) const = default;
+    };
+    /// Nodes that see each other, directly or through others.
+    struct Island
+    {
+        QStringList names;
+        QString label;
+        State state = State::Ok; ///< the worst of its nodes if they lack a link; otherwise ok
+        int group = 0;           ///< the same for the islands of one product
+        bool operator==(const Island &) const = default;
     };
 
     static constexpr std::size_t MostNodes = 6;
 
     std::vector<Part> front;
-    std::vector<Part> nodes;    ///< in file order, whatever their states
-    std::vector<Part> stores;   ///< the primary first
-    bool hasOtherParts = false; ///< without a row; see PartGroup
+    std::vector<Part> nodes;  ///< in file order, whatever their states
+    std::vector<Part> stores; ///< the primary first
+    std::vector<Island> islands;
+    bool hasProxy = false;
+    bool hasLists = false; ///< the nodes have told whom they see, now or earlier
 
     /// Empty unless the model shows one whole cluster with one to six nodes.
     static BoardShape of(const BoardModel &model);
     static Path pathBetween(const TargetState &proxy, const TargetState &node);
 
     bool operator==(const BoardShape &) const = default;
+
+    Q_DECLARE_TR_FUNCTIONS(BoardShape)
 };
 
 } // namespace rollcall

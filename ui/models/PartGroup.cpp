@@ -3,12 +3,34 @@
 #include "ui/models/PartGroup.h"
 
 #include "diagnosis/Diagnosis.h"
+#include "diagnosis/checks/GoroutineChecks.h"
+#include "health/parts/PartKind.h"
 #include "health/parts/PartSubject.h"
 #include "ui/models/Words.h"
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
+
+namespace {
+
+/// The stacks tell which kind of part the goroutines wait for, but not which one of that kind.
+void markAwaited(std::vector<PartGroup> &groups, const ClusterState &state, const Problem &problem)
+{
+    const auto [node, dump] = tellingDump(state, problem);
+    const QString place = dump[u"places"][0][u"place"].toString();
+    for (PartGroup &group : groups) {
+        const PartKind &type = *group.parts.front().type;
+        if (node.isValid() && group.state < State::Warning &&
+            (type.id == place || type.replaces == place || type.places.contains(place))) {
+            group.state = State::Warning;
+            group.suspicion = PartGroup::tr("Goroutines of %1 are waiting here.")
+                                  .arg(Wording::plain(state.file->targetName(node), 64));
+        }
+    }
+}
+
+} // namespace
 
 std::vector<PartGroup> PartGroup::of(const ClusterState &state)
 {
@@ -30,24 +52,36 @@ std::vector<PartGroup> PartGroup::of(const ClusterState &state)
         group->state = std::max(group->state, part.state);
         group->parts.push_back(std::move(part));
     }
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
+    for (const Problem &problem : diagnosis->problems)
+        markAwaited(groups, state, problem);
     return groups;
 }
 
 std::vector<PartGroup> PartGroup::folded(std::vector<PartGroup> groups, std::size_t most)
 {
-    if (groups.size() <= most)
+    PartGroup rest{u"more"_s, {}};
+    std::erase_if(groups, [&rest](const PartGroup &group) {
+        const PartState &part = group.parts.front();
+        const bool isMinor = part.type && (part.type->isOptional || part.type->isBackground);
+        if (group.state >= State::Warning || !part.findings.empty() || (group.state == State::Ok && !isMinor))
+            return false;
+        rest.state = std::max(rest.state, group.state);
+        rest.parts.insert(rest.parts.end(), group.parts.begin(), group.parts.end());
+        return true;
+    });
+    if (rest.parts.empty() && groups.size() <= most)
         return groups;
     const auto urgency = [](const PartGroup &group) {
         return std::pair(std::max(group.state, State::Unknown), !group.parts.front().findings.empty());
     };
-    PartGroup rest{u"more"_s, {}};
     while (!groups.empty() && groups.size() >= most) {
         const auto least = std::ranges::min_element(groups.rbegin(), groups.rend(), {}, urgency);
         rest.state = std::max(rest.state, least->state);
         rest.parts.insert(rest.parts.begin(), least->parts.begin(), least->parts.end());
         groups.erase(std::next(least).base());
     }
-    rest.label = tr("%n more", nullptr, int(rest.parts.size()));
+    rest.label = tr("%n more service(s)", nullptr, int(rest.parts.size()));
     groups.push_back(std::move(rest));
     return groups;
 }

@@ -17,10 +17,15 @@ struct PartGroup
     QString label;
     State state = State::Ok; ///< the worst
     std::vector<PartState> parts = {};
+    QString suspicion = {}; ///< why it is not ok although none of its parts has a finding
+
+    /// Whether it only stands for the parts that have no chip, and none of those has a problem.
+    bool isRest() const { return key == u"more" && state < State::Warning; }
 
     /// The parts that have no tile of their own. Those of one type share a chip, unless they have a finding.
     static std::vector<PartGroup> of(const ClusterState &state);
-    /// At most `most` chips, in the same order. The least urgent are folded into the last.
+    /// At most `most` chips, in the same order. The last one takes the parts without evidence, the optional ones that
+    /// work, and then the least urgent.
     static std::vector<PartGroup> folded(std::vector<PartGroup> groups, std::size_t most);
     /// The label of the part that is to blame; empty if a target is, or nothing.
     static QString blamedFor(const Problem &problem);

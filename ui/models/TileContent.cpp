@@ -7,7 +7,6 @@
 #include "health/state/Databases.h"
 #include "health/state/SiteShape.h"
 #include "health/state/Workload.h"
-#include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CauseWording.h"
 #include "ui/models/BoardShape.h"
@@ -16,6 +15,7 @@
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
+#include <cmath>
 
 namespace rollcall {
 
@@ -47,7 +47,6 @@ public:
             return;
         const bool isFirst = m_tile.trend.empty();
         m_tile.trend.push_back({x, value, isFirst || isAfterGap || isRestart, isRestart && !isFirst});
-        m_tile.trendLowest = isFirst ? value : std::min(m_tile.trendLowest, value);
         m_tile.trendHighest = isFirst ? value : std::max(m_tile.trendHighest, value);
         m_last = at;
     }
@@ -135,8 +134,6 @@ QString accessibleText(const TileContent &tile)
         parts << Tile::tr("latency %1").arg(tile.latency);
     if (!tile.reason.contains(tile.loadWords))
         parts << tile.loadWords;
-    if (!tile.cpu.isEmpty())
-        parts << tile.cpu;
     if (const auto restarts =
             std::count_if(tile.trend.begin(), tile.trend.end(), [](const TrendPoint &at) { return at.isRestart; }))
         parts << Tile::tr("%n restart(s) in the last 30 minutes", nullptr, static_cast<int>(restarts));
@@ -148,6 +145,16 @@ QString accessibleText(const TileContent &tile)
 }
 
 } // namespace
+
+void TrendScale::add(const TileContent &tile)
+{
+    if (!tile.isNode || tile.trend.size() < 2)
+        return;
+    const double step = std::exp2(std::ceil(8 * std::log2(std::max(tile.trendHighest, 1.0))) / 8);
+    start = std::min(start, std::floor(100 * tile.trend.front().x) / 100);
+    calmest = highest == 0 ? step : std::min(calmest, step);
+    highest = std::max(highest, step);
+}
 
 QString TileContent::detail(bool isBrief) const
 {
@@ -221,9 +228,6 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     if (const auto load = target.goroutines ? target.goroutines : target.threads)
         tile.load = words::count(*load);
     tile.loadWords = words::load(target);
-    if (const auto cores = target.facts.traffic ? target.facts.traffic->cores() : std::nullopt;
-        cores && !tile.isGone && current(target.facts.metrics))
-        tile.cpu = Tile::tr("%1 % CPU").arg(words::count(100 * *cores));
 
     if (tile.isNode && isSingleServer(cluster) && std::ranges::any_of(target.facts.settings, [](const auto &each) {
             return each.second.value.isEnterpriseBuild == false;

@@ -6,6 +6,7 @@
 #include "history/samples/Series.h"
 
 #include <QString>
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <span>
@@ -54,7 +55,6 @@ struct TileContent
     QString shortProduct; ///< where that does not fit: the version, or a proxy's reach or host
     QString role;         ///< what sets a node apart: its role, or a product other than the cluster's
     QString latency;      ///< empty if unknown
-    QString cpu;          ///< likewise
     QString load;         ///< number of goroutines or threads
     QString loadWords;    ///< the same with its unit
     QString reason;       ///< the cause of its state
@@ -62,7 +62,6 @@ struct TileContent
     QString silence; ///< why its problems notify nobody; empty if they do
     QString corner;  ///< age, or time of the last contact; empty if neither matters
     std::vector<TrendPoint> trend;
-    double trendLowest = 0;
     double trendHighest = 0;
     QString accessible; ///< everything as one sentence
 
@@ -73,6 +72,20 @@ struct TileContent
     /// is the trend from the history, oldest first, used up to the start of the snapshot's own data.
     static TileContent make(const ClusterState &cluster, const TargetState &target, bool isStale, TimePoint now,
                             std::span<const SeriesPoint> stored = {}, const QString &silence = {});
+};
+
+/// The axes that the sparklines of one cluster share. Values count from zero, and move in coarse steps, so that the
+/// tiles are seldom all painted anew.
+struct TrendScale
+{
+    double start = 1;   ///< the earliest TrendPoint::x
+    double highest = 0; ///< of all tiles
+    double calmest = 0; ///< the highest value of the lowest tile
+
+    void add(const TileContent &tile);
+    /// Tiles that are alike stay half empty, so that only one that stands out looks full.
+    double top() const { return std::max({highest, 1.8 * calmest, 1.0}); }
+    bool operator==(const TrendScale &) const = default;
 };
 
 using TileContentPtr = std::shared_ptr<const TileContent>;

@@ -4,6 +4,7 @@
 
 #include "health/state/SiteShape.h"
 #include "health/wording/CoverageWording.h"
+#include "health/wording/Phrases.h"
 #include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
 
@@ -22,7 +23,7 @@ UsersModel::UsersModel(QObject *parent)
                 {PerMinute, Failed, MeanTime}, parent)
 {}
 
-TextTable::Row UsersModel::rowFor(const ActivityState &activity)
+TextTable::Row UsersModel::rowFor(const ActivityState &activity) const
 {
     using Lack = ActivityState::Lack;
     using Level = ActivityState::Level;
@@ -30,8 +31,9 @@ TextTable::Row UsersModel::rowFor(const ActivityState &activity)
     const QString word = activity.level == Level::Failing   ? tr("Failing")
                          : activity.level == Level::Slow    ? tr("Slow")
                          : activity.lack == Lack::Successes ? tr("No recent success")
-                         : activity.lack == Lack::Attempts  ? tr("No recent attempts")
-                                                            : words::stateWord(activity.state);
+                         : activity.lack == Lack::Attempts
+                             ? (m_isMeasuring ? tr("Measuring…") : tr("No recent attempts"))
+                             : words::stateWord(activity.state);
     const Severity severity = activity.state == State::Critical  ? Severity::Critical
                               : activity.state == State::Warning ? Severity::Warning
                                                                  : Severity::Info;
@@ -117,8 +119,10 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
         m_activities = activitiesOf(clusters.isRecorded() ? seen : *state);
         m_lacksLogs = !clusters.isRecorded() && std::ranges::any_of(state->targets, [](const TargetStatePtr &each) {
             return each->settings.isNode() && each->facts.reachability.isLive() &&
-                   each->facts.log.status != LogFact::Status::Read;
+                   (each->facts.log.status == LogFact::Status::NoAccess ||
+                    each->facts.log.status == LogFact::Status::Forbidden);
         });
+        m_isMeasuring = state->startedAt.isValid() && state->startedAt.msecsTo(state->utc) < MsPerMinute;
         const bool isCounted = std::ranges::any_of(state->targets, [](const TargetStatePtr &each) {
             return each->facts.traffic && current(each->facts.metrics);
         });
@@ -198,6 +202,31 @@ void UsersModel::takeMarks(const SeriesAnswer &answer)
     }
     if (rowCount() > 0)
         Q_EMIT dataChanged(index(0, Course), index(rowCount() - 1, Course), {Qt::DecorationRole});
+}
+
+bool UsersModel::isTroubled(const ActivityState &activity)
+{
+    return activity.state >= State::Warning || activity.lack == ActivityState::Lack::Successes;
+}
+
+QString UsersModel::summary(bool standsAlone) const
+{
+    QStringList working;
+    QStringList unseen;
+    for (const ActivityState &each : m_activities) {
+        if (each.state == State::Ok)
+            working << activityTitle(*each.type, words::wording());
+        else if (each.type->isEssential && standsAlone)
+            unseen << activityTitle(*each.type, words::wording());
+    }
+    if (working.isEmpty())
+        return !standsAlone                   ? QString()
+               : m_isMeasuring && m_isCounted ? tr("Measuring…")
+                                              : tr("No request of a user was seen lately");
+    const Phrases phrases(words::wording().language(), nullptr);
+    return unseen.isEmpty()
+               ? tr("Working: %1").arg(phrases.list(working, 4))
+               : tr("Working: %1 · Not seen lately: %2").arg(phrases.list(working, 2), phrases.list(unseen, 2));
 }
 
 std::vector<UsersModel::Mark> UsersModel::marks(int row) const

@@ -36,6 +36,10 @@ public:
     bool isSmall() const { return m_isSmall; }
     /// Whether the product has activities, with rows or without.
     bool hasActivities() const { return m_hasActivities; }
+    /// Whether it fails, is slow, or has stopped succeeding.
+    static bool isTroubled(const ActivityState &activity);
+    /// Names what was seen to work and, if it `standsAlone`, the essential activities that were not.
+    QString summary(bool standsAlone) const;
     std::vector<Mark> marks(int row) const;
     /// What would give the missing figures, or which activities have no row; may be empty.
     const QString &remedy() const { return m_remedy; }
@@ -47,7 +51,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    static Row rowFor(const ActivityState &activity);
+    Row rowFor(const ActivityState &activity) const;
     Row smallRowFor(const ActivityState &activity) const;
     /// Returns the line that stands for them.
     QString dropUntried();
@@ -69,6 +73,7 @@ private:
     bool m_isSmall = false;
     bool m_hasActivities = false;
     bool m_lacksLogs = false;
+    bool m_isMeasuring = false; ///< the watch is too young to have rates
 };
 
 } // namespace rollcall

@@ -7,6 +7,7 @@
 #include "ui/panels/PartStrip.h"
 #include "ui/panels/ProblemCard.h"
 #include "ui/panels/TrendPanel.h"
+#include "ui/panels/UsersPanel.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/Label.h"
 #include "ui/tiles/BoardView.h"
@@ -28,11 +29,19 @@ BoardArea::BoardArea(const PageContext &context, BoardModel &model, Page &page)
       m_part(new PartCard(context, *m_parts, this)),
       m_problem(new ProblemCard(context, this)),
       m_history(new HistoryPanel(context, this)),
+      m_users(new UsersPanel(context, this)),
       m_trend(new TrendPanel(context, this))
 {
-    connect(m_trend, &TrendPanel::editWanted, &page, &Page::editWanted);
+    connect(m_users, &UsersPanel::formChanged, this, &BoardArea::refresh);
+    connect(
+        m_trend, &TrendPanel::changed, this,
+        [this] {
+            if (m_trend->relevance() != m_placedFor)
+                refresh();
+        },
+        Qt::QueuedConnection);
     m_nothingFound->setAlignment(Qt::AlignCenter);
-    for (Panel *panel : std::initializer_list<Panel *>{m_problem, m_history, m_trend}) {
+    for (Panel *panel : std::initializer_list<Panel *>{m_problem, m_history, m_users, m_trend}) {
         connect(panel, &Panel::wanted, &page, &Page::wanted);
         connect(panel, &Panel::announced, &page, &Page::announced);
     }
@@ -83,6 +92,13 @@ bool BoardArea::hasTools() const
            m_clusters.state(m_model.only())->file->nodes.size() > BoardShape::MostNodes;
 }
 
+void BoardArea::showPart(QWidget *part, bool isShown)
+{
+    if (!isShown && part->isAncestorOf(window()->focusWidget()))
+        m_view->setFocus();
+    part->setVisible(isShown);
+}
+
 void BoardArea::refresh()
 {
     if (m_isRefreshing || !isVisible())
@@ -90,36 +106,33 @@ void BoardArea::refresh()
     const QScopedValueRollback refreshing(m_isRefreshing, true);
     const ClusterKey cluster = m_model.only();
     const bool hasCards = m_clusters.contains(cluster) && m_view->density() != Density::Wall;
-    const auto show = [this](QWidget *part, bool isShown) {
-        if (!isShown && part->isAncestorOf(window()->focusWidget()))
-            m_view->setFocus();
-        part->setVisible(isShown);
-    };
-    show(m_tools, hasTools());
+    showPart(m_tools, hasTools());
     m_nothingFound->setTextOrHide(m_model.isFiltered() && m_model.tileCount() == 0
                                       ? tr("Nothing matches the filter. Escape clears it.")
                                       : QString());
 
     const QRect room = rect().adjusted(m_theme.padding(), m_theme.gap(), -m_theme.padding(), -m_theme.gap());
-    bool hasChart = false;
     if (hasCards) {
-        const TrendPanel::Relevance before = m_trend->relevance();
-        hasChart = placeCards(room);
+        m_users->refresh(cluster);
+        QRect rest = placeCards(room);
         m_problem->refresh(cluster);
         m_part->refresh(cluster);
         m_trend->setSubject(m_problem->problem());
         m_trend->refresh(cluster);
-        if (m_trend->relevance() != before)
-            hasChart = placeCards(room);
+        if (m_trend->relevance() != m_placedFor)
+            rest = placeCards(room);
+        placeFigures(rest);
+        m_history->setMembershipShown(!m_view->showsIslands());
         if (!m_problem->problem())
             m_history->refresh(cluster);
     } else {
         placeTiles(room, true);
+        showPart(m_users, false);
+        showPart(m_trend, false);
     }
-    show(m_part, hasCards && m_parts->selected());
-    show(m_problem, hasCards && !m_parts->selected() && m_problem->problem());
-    show(m_history, hasCards && !m_parts->selected() && !m_problem->problem());
-    show(m_trend, hasChart);
+    showPart(m_part, hasCards && m_parts->selected());
+    showPart(m_problem, hasCards && !m_parts->selected() && m_problem->problem());
+    showPart(m_history, hasCards && !m_parts->selected() && !m_problem->problem());
 }
 
 void BoardArea::placeTiles(const QRect &room, bool fills)
@@ -132,50 +145,83 @@ void BoardArea::placeTiles(const QRect &room, bool fills)
         tiles.setTop(m_tools->geometry().bottom() + m_theme.unit(0.5));
     }
     const bool hasParts = m_clusters.contains(m_model.only()) && !m_model.isFiltered();
-    const int strip = m_parts->setCluster(hasParts ? m_clusters.state(m_model.only()) : nullptr, tiles.width(),
-                                          m_view->density() == Density::Wall);
-    tiles.setHeight(tiles.height() - strip);
+    const bool isWall = m_view->density() == Density::Wall;
+    QRect line = tiles.adjusted(m_theme.padding(), 0, -m_theme.padding(), 0);
+    const PartsSize parts =
+        m_parts->setCluster(hasParts ? m_clusters.state(m_model.only()) : nullptr, line.width(), isWall);
+    const int strip = parts.inRow.isEmpty() ? 0 : parts.inRow.height() + m_theme.unit();
     m_view->resize(tiles.width(), m_view->height());
-    m_view->setHeightBudget(tiles.height());
+    m_view->setHeightBudget(tiles.height() - strip, parts);
+    const QRect inside = m_view->placeOfParts();
+    if (isWall) // a part that fails comes first there
+        tiles.setTop(tiles.top() + strip);
+    const int below = isWall || !inside.isEmpty() ? 0 : strip;
+    tiles.setHeight(tiles.height() - below);
     if (!fills)
         tiles.setHeight(std::min(tiles.height(), std::max(m_view->contentHeight(), m_theme.unit(6))));
     m_view->setGeometry(tiles);
     m_nothingFound->setGeometry(tiles);
-    m_parts->setGeometry(tiles.left(), tiles.bottom(), tiles.width(), strip); // their lines meet in one row of pixels
-    m_parts->setTrunk(m_view->trunk());
-    const QRect card(room.topLeft(), QPoint(room.right(), tiles.bottom() + strip + rim));
+    line.moveTop(isWall ? line.top() + m_theme.unit() : tiles.bottom() + 1);
+    line.setHeight(parts.inRow.height());
+    m_parts->place(inside.isEmpty() ? line : inside.translated(tiles.topLeft()));
+    const QRect card(room.topLeft(), QPoint(room.right(), tiles.bottom() + below + rim));
     if (std::exchange(m_card, card) != card)
         update();
 }
 
-bool BoardArea::placeCards(const QRect &room)
+QRect BoardArea::placeCards(const QRect &room)
 {
     const int gap = m_theme.gap();
     QRect side = room;
-    QRect chart = room;
-    const TrendPanel::Relevance relevance = m_trend->relevance();
-    bool hasChart = relevance != TrendPanel::Relevance::None;
+    QRect rest = room;
+    m_placedFor = m_trend->relevance();
     if (room.width() >= m_theme.unit(98) && m_view->density() != Density::List) {
         side.setLeft(room.right() + 1 - std::clamp(room.width() * 37 / 100, m_theme.unit(40), m_theme.unit(68)));
-        chart.setRight(side.left() - gap - 1);
-        const int least = m_theme.unit(22);
-        const bool givesWay = relevance != TrendPanel::Relevance::Telling &&
+        rest.setRight(side.left() - gap - 1);
+        // Many nodes may crowd out a chart that does not tell about the problem.
+        const bool givesWay = m_placedFor != TrendPanel::Relevance::Problem &&
                               m_clusters.state(m_model.only())->file->nodes.size() > BoardShape::MostNodes;
-        placeTiles(chart.adjusted(0, 0, 0, givesWay ? 0 : -least), false);
-        hasChart = hasChart && (!givesWay || room.bottom() - m_card.bottom() >= least);
+        placeTiles(rest.adjusted(0, 0, 0, givesWay ? -m_theme.unit(m_users->applies() ? 8 : 0) : -m_theme.unit(20)),
+                   false);
     } else {
         placeTiles(room.adjusted(0, 0, 0, -std::max(m_theme.unit(25), room.height() * 2 / 5)), false);
-        side.setWidth(hasChart ? room.width() * 11 / 20 : room.width());
+        side.setWidth(m_users->applies() || m_placedFor != TrendPanel::Relevance::None ? room.width() * 11 / 20
+                                                                                       : room.width());
         side.setTop(m_card.bottom() + 1 + gap);
-        chart.setLeft(side.right() + 1 + gap);
+        rest.setLeft(side.right() + 1 + gap);
     }
-    chart.setTop(m_card.bottom() + 1 + gap);
+    rest.setTop(m_card.bottom() + 1 + gap);
     m_problem->setGeometry(side);
     m_history->setGeometry(side);
     m_part->setGeometry(side);
+    return rest;
+}
+
+/// The users take their least form and the chart the rest, unless there is room for the whole table too. If even that
+/// does not fit, the chart goes: the tiles still show the goroutines.
+void BoardArea::placeFigures(QRect room)
+{
+    using Form = UsersPanel::Form;
+    using Relevance = TrendPanel::Relevance;
+    const bool hasUsers = m_users->applies() && room.height() >= m_theme.unit(5);
+    const auto leftBy = [&](Form form) {
+        return room.height() - (hasUsers ? m_users->heightFor(form, room.width()) + m_theme.gap() : 0);
+    };
+    const int leastChart = m_theme.unit(17);
+    Form form = leftBy(Form::Whole) >= 2 * leastChart ? Form::Whole : m_users->leastForm();
+    const bool isWanted = m_placedFor != Relevance::None &&
+                          (m_placedFor != Relevance::General || !m_users->hasRows() || form == Form::Whole);
+    const bool hasChart = isWanted && leftBy(form) >= leastChart;
+    if (!hasChart && leftBy(Form::Whole) >= -m_theme.unit(6))
+        form = Form::Whole;
+    showPart(m_users, hasUsers);
+    if (hasUsers) {
+        m_users->place(form, hasChart ? room.adjusted(0, 0, 0, -leftBy(form) - m_theme.gap()) : room);
+        room.setTop(m_users->geometry().bottom() + 1 + m_theme.gap());
+    }
     if (hasChart)
-        m_trend->setGeometry(chart);
-    return hasChart;
+        m_trend->setGeometry(room);
+    showPart(m_trend, hasChart);
 }
 
 void BoardArea::paintEvent(QPaintEvent *)

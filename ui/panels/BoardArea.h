@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
+#include "ui/panels/TrendPanel.h"
 
 namespace rollcall {
 
@@ -14,10 +15,10 @@ class Label;
 class PartCard;
 class PartStrip;
 class ProblemCard;
-class TrendPanel;
+class UsersPanel;
 
-/// The card with the tiles, the chart below it, and the side card. In a narrow window, and for a list, both stand below
-/// the tiles.
+/// The card with the tiles, the users and the chart below it, and the side card. In a narrow window, and for a list,
+/// that stands below the tiles too.
 class BoardArea final : public QWidget
 {
     Q_OBJECT
@@ -45,8 +46,10 @@ private:
     bool hasTools() const;
     /// The card takes all of `room`, or only the height that the tiles need.
     void placeTiles(const QRect &room, bool fills);
-    /// Returns whether the chart has a place.
-    bool placeCards(const QRect &room);
+    /// Returns the room that is left for the users and the chart.
+    QRect placeCards(const QRect &room);
+    void placeFigures(QRect room);
+    void showPart(QWidget *part, bool isShown);
 
     OpenClusters &m_clusters;
     const Theme &m_theme;
@@ -58,8 +61,10 @@ private:
     PartCard *m_part;
     ProblemCard *m_problem;
     HistoryPanel *m_history;
+    UsersPanel *m_users;
     TrendPanel *m_trend;
     QRect m_card; ///< of the tiles
+    TrendPanel::Relevance m_placedFor = TrendPanel::Relevance::None;
     bool m_areToolsWanted = false;
     bool m_isRefreshing = false;
 };

@@ -20,7 +20,7 @@ struct CardLine
         Pair,   ///< a row of a table: `lead`, then `text`
         Event,  ///< `lead` is its time
         Moment, ///< an event with a mark, whose time leads to `link`
-        Quote,  ///< from a log; `lead` is its time
+        Quote,  ///< from a log; `lead` says how often
         Bar,    ///< `lead` is its figure, `note` that of the peer
         Link,
         Remedy, ///< a link that belongs to the marked line above it

@@ -50,7 +50,7 @@ public:
         if (m_note)
             m_note->setTextOrHide(line.note);
         if (m_quote) {
-            m_quote->setPrompt(line.lead);
+            m_quote->setPrompt(line.lead, Tone::Critical);
             m_quote->setCode(line.text);
         }
         if (m_button) {

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/HistoryPanel.h"
+#include "cluster/Roles.h"
 #include "health/state/SiteShape.h"
+#include "health/wording/Phrases.h"
 #include "history/ClusterHistory.h"
 #include "platform/BackgroundTask.h"
 #include "report/period/PeakLoad.h"
@@ -23,6 +25,21 @@
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
+
+/// Those that are the only ones of their role.
+static std::vector<TargetId> loneNodes(const ClusterState &state)
+{
+    std::vector<TargetId> lone;
+    for (const TargetStatePtr &node : state.targets) {
+        const auto replaces = [&node](const TargetStatePtr &other) {
+            return other != node && other->settings.isNode() && arePeers(other->settings, node->settings);
+        };
+        if (node->settings.isNode() && !nodeRole(node->settings).isWatchedOnly &&
+            std::ranges::none_of(state.targets, replaces))
+            lone.push_back(node->id);
+    }
+    return lone;
+}
 
 HistoryPanel::HistoryPanel(const PageContext &context, QWidget *parent)
     : Panel(context, u"whatHappened"_s, tr("Last 30 days"), parent),
@@ -62,6 +79,12 @@ void HistoryPanel::refresh(ClusterKey cluster)
     if (std::exchange(m_shown, state).lock() != state)
         showPresent();
     read();
+}
+
+void HistoryPanel::setMembershipShown(bool isShown)
+{
+    if (std::exchange(m_hasMembership, isShown) != isShown)
+        m_shown.reset();
 }
 
 void HistoryPanel::follow(ClusterKey cluster)
@@ -131,9 +154,19 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
     m_past->setLines(pastOf(period));
     if (isSingleServer(*m_clusters.state(m_cluster)))
         return;
-    const OutlookLine spare = spareCapacity(period.load, m_clusters.state(m_cluster)->file->nodes.size(), style);
-    m_spare->setLines({{CardLine::Kind::Section, tr("If a node fails")},
-                       {CardLine::Kind::Check, spare.text, {}, spare.note, toneOf(spare.state)}});
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    CardLines lines{{CardLine::Kind::Section, tr("If a node fails")}};
+    const std::vector<TargetId> lone = loneNodes(*state);
+    if (!lone.empty())
+        lines.push_back({.kind = CardLine::Kind::Check,
+                         .text = tr("No other node does the job of %1")
+                                     .arg(Phrases(style.wording.language(), state->file.get()).names(lone)),
+                         .tone = Tone::Warning});
+    if (lone.size() < state->file->nodes.size()) {
+        const OutlookLine spare = spareCapacity(period.load, state->file->nodes.size(), style);
+        lines.push_back({CardLine::Kind::Check, spare.text, {}, spare.note, toneOf(spare.state)});
+    }
+    m_spare->setLines(lines);
 }
 
 /// Each kind of line has its own limit, so that restarts cannot crowd out the night's outage.
@@ -198,7 +231,7 @@ void HistoryPanel::showPresent()
     if (!lines.empty())
         lines.insert(lines.begin(), {CardLine::Kind::Section, tr("Coming up")});
     m_coming->setLines(lines);
-    m_membership->setLines(membershipOf(*state));
+    m_membership->setLines(m_hasMembership ? membershipOf(*state) : CardLines());
     if (isSingleServer(*state))
         m_spare->setLines({});
 }

@@ -22,6 +22,8 @@ public:
     HistoryPanel(const PageContext &context, QWidget *parent);
 
     void refresh(ClusterKey cluster) override;
+    /// Whether it says who sees whom, which the map may show already.
+    void setMembershipShown(bool isShown);
 
 private:
     void follow(ClusterKey cluster);
@@ -44,6 +46,7 @@ private:
     CardLinesView *m_coming;
     CardLinesView *m_spare;
     CardLinesView *m_membership;
+    bool m_hasMembership = true;
     Job m_reading;
     Job m_readingReleases;
 };

@@ -59,6 +59,8 @@ void PartCard::refresh(ClusterKey cluster)
     const ClusterStatePtr state = stableOf(m_clusters.state(cluster));
     setTitle(group->label);
     CardLines lines;
+    if (!group->suspicion.isEmpty())
+        lines.push_back({.kind = CardLine::Kind::Check, .text = group->suspicion, .tone = Tone::Warning});
     for (const PartState &part : group->parts) {
         if (const QString label = partLabel(part, words::wording()); label != group->label)
             lines.push_back({CardLine::Kind::Section, label});

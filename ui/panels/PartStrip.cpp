@@ -3,6 +3,7 @@
 #include "ui/panels/PartStrip.h"
 
 #include "ui/models/Words.h"
+#include "ui/theme/FlatStyle.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -30,20 +31,30 @@ public:
     }
 
     TileContent content;
+    bool isLink = false;
 
 protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        m_strip.m_painter->paint(painter, rect(), content, {isChecked() || hasFocus(), underMouse(), hasFocus()});
+        if (!isLink)
+            return m_strip.m_painter->paint(painter, rect(), content,
+                                            {isChecked() || hasFocus(), underMouse(), hasFocus()});
+        const Theme &theme = m_strip.m_theme;
+        painter.setFont(theme.font(Theme::Text::Body, isChecked()));
+        painter.setPen(theme.colours().accent);
+        painter.drawText(rect(), Qt::AlignCenter, content.name);
+        if (hasFocus())
+            paintFocusRing(painter, rect(), theme.colours().accent);
     }
 
     void keyPressEvent(QKeyEvent *event) override
     {
-        if (event->key() != Qt::Key_Left && event->key() != Qt::Key_Right)
+        const bool goesBack = event->key() == Qt::Key_Left || event->key() == Qt::Key_Up;
+        if (!goesBack && event->key() != Qt::Key_Right && event->key() != Qt::Key_Down)
             return QPushButton::keyPressEvent(event);
         const QList<Button *> &all = m_strip.m_buttons;
-        m_strip.makeTabStop(all.value(all.indexOf(this) + (event->key() == Qt::Key_Left ? -1 : 1), this));
+        m_strip.makeTabStop(all.value(all.indexOf(this) + (goesBack ? -1 : 1), this));
         m_strip.setFocus(Qt::TabFocusReason);
     }
 
@@ -58,41 +69,73 @@ PartStrip::PartStrip(const Theme &theme, QWidget *parent) : QWidget(parent), m_t
     connect(&theme, &Theme::changed, this, [this] { m_shown.reset(); });
 }
 
-int PartStrip::setCluster(const ClusterStatePtr &state, int width, bool isWall)
+PartsSize PartStrip::setCluster(const ClusterStatePtr &state, int width, bool isWall)
 {
-    if (!state || state != m_shown.lock() || width != this->width() || isWall != m_isWall) {
-        m_shown = state;
-        m_isWall = isWall;
-        m_painter = std::make_unique<TilePainter>(m_theme, Density::Chip, isWall ? 2 / m_theme.textScale() : 1);
-        m_groups = state ? PartGroup::of(stableOf(*state)) : std::vector<PartGroup>();
-        std::erase_if(m_groups, [isWall](const PartGroup &each) { return isWall && each.state < State::Warning; });
-        placeButtons(width, state && (state->isPaused || state->isOffline));
-        if (!selected())
-            m_selected.clear();
-        setEnabled(!isWall);
-        update();
-    }
-    return m_buttons.isEmpty() ? 0 : m_buttons.first()->geometry().bottom() + 1 + m_theme.unit();
+    if (state && state == m_shown.lock() && width == m_width && isWall == m_isWall)
+        return needed();
+    m_shown = state;
+    m_width = width;
+    m_isWall = isWall;
+    std::vector<PartGroup> all = state ? PartGroup::of(stableOf(*state)) : std::vector<PartGroup>();
+    // On the wall, the worst is the largest.
+    const State worst = all.empty() ? State::Ok : std::ranges::max_element(all, {}, &PartGroup::state)->state;
+    std::erase_if(all, [&](const PartGroup &each) { return isWall && each.state < std::max(worst, State::Warning); });
+    const bool leads =
+        isWall && !all.empty() &&
+        std::ranges::all_of(state->targets, [worst](const TargetStatePtr &each) { return each->state < worst; });
+    const double wallScale = leads ? std::clamp(width / 170.0 / double(all.size()), 2.0, 10.0) : 2;
+    m_painter = std::make_unique<TilePainter>(m_theme, Density::Chip, isWall ? wallScale / m_theme.textScale() : 1);
+    constexpr std::size_t MostChips = 24;
+    std::size_t most = std::min(all.size(), MostChips);
+    m_groups = PartGroup::folded(all, most);
+    while (most > 1 && needed().inRow.width() > width)
+        m_groups = PartGroup::folded(all, --most);
+    makeButtons(state && (state->isPaused || state->isOffline));
+    if (!selected())
+        m_selected.clear();
+    setEnabled(!isWall);
+    update();
+    return needed();
 }
 
-void PartStrip::placeButtons(int width, bool isGrey)
+int PartStrip::widthOf(const PartGroup &group) const
 {
-    const int gap = m_theme.unit(0.75);
-    const auto widthOf = [&](const PartGroup &group) { return std::min(m_painter->widthFor(group.label), width / 2); };
-    const auto spare = [&] {
-        int left = width - 2 * m_theme.padding() + gap;
-        for (const PartGroup &group : m_groups)
-            left -= widthOf(group) + gap;
-        return left;
-    };
-    constexpr std::size_t MostChips = 24;
-    const std::vector<PartGroup> all = m_groups;
-    for (std::size_t most = std::min(all.size(), MostChips); most > 0 && spare() < 0; --most)
-        m_groups = PartGroup::folded(all, most);
-    const int count = std::max(1, int(m_groups.size()));
-    const int extra = std::min(spare() / count, m_theme.unit(2));
-    int x = m_theme.padding() + (spare() - extra * count) / 2;
+    if (group.isRest())
+        return QFontMetrics(m_theme.font(Theme::Text::Body, true)).horizontalAdvance(group.label) + m_theme.unit();
+    return std::min(m_painter->widthFor(group.label), m_isWall ? m_width : m_width / 2);
+}
 
+PartsSize PartStrip::needed() const
+{
+    PartsSize size;
+    const int height = TileLayout::height(Density::Chip, m_painter->metrics());
+    for (const PartGroup &group : m_groups) {
+        const int width = widthOf(group);
+        const int gap = size.inRow.isEmpty() ? 0 : m_theme.unit(0.75);
+        size.inRow = {size.inRow.width() + gap + width, height};
+        size.inColumn = {std::max(size.inColumn.width(), width), size.inColumn.height() + gap + height};
+    }
+    return size;
+}
+
+void PartStrip::place(const QRect &room)
+{
+    setGeometry(room);
+    const QSize row = needed().inRow;
+    const int gap = m_theme.unit(0.75);
+    const int extra = m_isWall ? (room.width() - row.width()) / std::max(1, int(m_buttons.size())) : 0;
+    int x = m_isWall ? 0 : (room.width() - row.width()) / 2;
+    for (int i = 0; i < m_buttons.size(); ++i) {
+        if (room.height() > row.height() || (m_buttons.size() == 1 && room.width() < m_width))
+            m_buttons[i]->setGeometry(0, i * (row.height() + gap), room.width(), row.height());
+        else
+            m_buttons[i]->setGeometry(x, 0, widthOf(m_groups[std::size_t(i)]) + extra, row.height());
+        x += m_buttons[i]->width() + gap;
+    }
+}
+
+void PartStrip::makeButtons(bool isGrey)
+{
     QList<Button *> unused = std::exchange(m_buttons, {});
     for (const PartGroup &group : m_groups) {
         const auto kept = std::ranges::find(unused, group.key, &QObject::objectName);
@@ -103,12 +146,11 @@ void PartStrip::placeButtons(int width, bool isGrey)
         button->content.isPaused = isGrey;
         button->content.name = group.label;
         button->content.state = group.state;
-        button->setAccessibleName(group.label + u", "_s + words::stateWord(group.state));
-        button->setGeometry(x, m_theme.unit(), widthOf(group) + extra,
-                            TileLayout::height(Density::Chip, m_painter->metrics()));
+        button->isLink = group.isRest();
+        button->setAccessibleName(button->isLink ? group.label
+                                                 : QString(group.label + u", "_s + words::stateWord(group.state)));
         button->raise(); // screen readers list them in stacking order
         button->show();
-        x += button->width() + gap;
     }
     makeTabStop(m_buttons.value(std::max<qsizetype>(0, m_buttons.indexOf(focusProxy()))));
     for (Button *button : unused) { // it may be handling a click
@@ -136,26 +178,6 @@ void PartStrip::select(const QString &key)
         button->setChecked(button->objectName() == key);
     if (std::exchange(m_selected, key) != key)
         Q_EMIT selectionChanged();
-}
-
-void PartStrip::setTrunk(std::optional<int> x)
-{
-    if (std::exchange(m_trunk, x) != x)
-        update();
-}
-
-void PartStrip::paintEvent(QPaintEvent *)
-{
-    if (!m_trunk || m_buttons.isEmpty() || m_buttons.first()->content.isPaused)
-        return;
-    const QPoint trunk(*m_trunk, 0);
-    QPainter painter(this);
-    for (const Button *button : std::as_const(m_buttons)) {
-        const QPoint top(button->geometry().center().x(), button->y());
-        painter.setPen(
-            QPen(m_theme.colours().control, 1, button->content.state == State::Unknown ? Qt::DotLine : Qt::SolidLine));
-        painter.drawPolyline(QPolygon{trunk, QPoint(top.x(), 0), top});
-    }
 }
 
 } // namespace rollcall

@@ -3,13 +3,14 @@
 #pragma once
 
 #include "ui/models/PartGroup.h"
+#include "ui/tiles/ShapeDiagram.h"
 #include "ui/tiles/TilePainter.h"
 
 #include <QWidget>
 
 namespace rollcall {
 
-/// One line of chips below the tiles, for the parts behind the nodes. It is one tab stop, and never scrolls away.
+/// The chips of the parts behind the nodes, in a line or a column. It is one tab stop, and never scrolls away.
 class PartStrip final : public QWidget
 {
     Q_OBJECT
@@ -17,10 +18,10 @@ class PartStrip final : public QWidget
 public:
     PartStrip(const Theme &theme, QWidget *parent);
 
-    /// Returns the height that it needs; 0 without a state or parts. The wall shows only those that fail.
-    int setCluster(const ClusterStatePtr &state, int width, bool isWall);
-    /// Where the diagram's line from the nodes arrives; absent: there is none.
-    void setTrunk(std::optional<int> x);
+    /// Returns the room that it needs; none without a state or parts. The wall shows only those that fail, as banners.
+    PartsSize setCluster(const ClusterStatePtr &state, int width, bool isWall);
+    /// Sets its geometry. The chips stand in a column if `room` is higher than a line.
+    void place(const QRect &room);
     /// Null if no chip is pressed.
     const PartGroup *selected() const;
     /// An empty key selects nothing.
@@ -29,12 +30,11 @@ public:
 Q_SIGNALS:
     void selectionChanged();
 
-protected:
-    void paintEvent(QPaintEvent *event) override;
-
 private:
     class Button;
-    void placeButtons(int width, bool isGrey);
+    int widthOf(const PartGroup &group) const;
+    PartsSize needed() const;
+    void makeButtons(bool isGrey);
     void makeTabStop(Button *stop);
 
     const Theme &m_theme;
@@ -44,7 +44,7 @@ private:
     std::vector<PartGroup> m_groups;
     QList<Button *> m_buttons; ///< one for each group
     QString m_selected;
-    std::optional<int> m_trunk;
+    int m_width = 0; ///< that a line may take
 };
 
 } // namespace rollcall

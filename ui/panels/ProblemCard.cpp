@@ -4,11 +4,11 @@
 #include "history/ClusterHistory.h"
 #include "incidents/IncidentStory.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
-#include "ui/gossip/BeliefMatrixView.h"
 #include "ui/panels/CardLinesView.h"
 #include "ui/panels/ProblemChooser.h"
 #include "ui/panels/ProblemSheet.h"
 #include "ui/parts/ButtonRole.h"
+#include "ui/parts/Fold.h"
 #include "ui/parts/ScrollArea.h"
 #include "ui/widgets/StepList.h"
 #include "ui/widgets/WrapLayout.h"
@@ -28,12 +28,20 @@ ProblemCard::ProblemCard(const PageContext &context, QWidget *parent)
       m_why(addLines(u"boardWhy"_s)),
       m_evidence(addLines(u"boardEvidence"_s)),
       m_links(addLines(u"boardLinks"_s)),
-      m_background(addLines(u"boardChecks"_s)),
+      m_quotes(addLines(u"boardQuotes"_s)),
+      m_changes(addLines(u"boardChanged"_s)),
       m_stepsHeading(addLines({})),
-      m_steps(new StepList(context, this))
+      m_steps(new StepList(context, this)),
+      m_fold(new Fold(m_theme, {}, this)),
+      m_rest(addLines(u"boardChecks"_s))
 {
     m_steps->setObjectName(u"boardSteps"_s);
     m_scroll->body()->addWidget(m_steps);
+    m_scroll->body()->removeWidget(m_rest);
+    m_fold->body()->addWidget(m_rest);
+    m_fold->button()->setObjectName(u"doThisNow.rest"_s);
+    m_scroll->body()->addSpacing(m_theme.unit(0.5));
+    m_scroll->body()->addWidget(m_fold);
     m_scroll->body()->addStretch(1);
     m_scroll->viewport()->installEventFilter(this);
     m_scroll->widget()->installEventFilter(this);
@@ -119,20 +127,23 @@ int ProblemCard::innerWidth() const
 void ProblemCard::refresh(ClusterKey cluster)
 {
     const ClusterStatePtr state = stableOf(m_clusters.state(cluster));
-    if (state != m_shown.lock() || width() != m_shownWidth || cluster != m_cluster) {
+    if (state != m_shown.lock() || size() != m_shownSize || cluster != m_cluster) {
         const QString before = m_problem ? m_problem->id : QString();
         m_cluster.set(cluster);
         m_shown = state;
-        m_shownWidth = width();
+        m_isBrief &= std::exchange(m_shownSize, size()) == size();
         m_diagnosis = diagnosisOf(*state);
         const std::vector<Problem> &problems = m_diagnosis->problems;
         m_chooser->setProblems(*state->file, problems, innerWidth());
         m_problem = problems.empty() ? nullptr : &problems[std::size_t(m_chooser->current())];
         if (!m_problem)
             return;
-        if (m_problem->id != before)
+        if (m_problem->id != before) {
+            m_isBrief = false;
+            m_fold->setOpen(false);
             m_scroll->verticalScrollBar()->setValue(0);
-        showSheet(ProblemSheet::of(*state, *m_problem, !m_clusters.isRecorded()));
+        }
+        showSheet(ProblemSheet::of(*state, *m_problem, !m_clusters.isRecorded(), m_isBrief));
     }
     m_acknowledge->setVisible(incident().has_value());
 }
@@ -141,9 +152,14 @@ void ProblemCard::showSheet(const ProblemSheet &sheet)
 {
     m_why->setLines(sheet.why);
     m_evidence->setLines(sheet.evidence);
-    showMatrix(sheet.matrix);
     m_links->setLines(sheet.links);
-    m_background->setLines(sheet.background);
+    m_quotes->setLines(sheet.quotes);
+    m_changes->setLines(sheet.changes);
+    m_rest->setLines(sheet.rest);
+    const auto checks = std::ranges::count(sheet.rest, CardLine::Kind::Check, &CardLine::kind);
+    const bool hasOthers = std::ranges::count(sheet.rest, CardLine::Kind::Section, &CardLine::kind) > 0;
+    m_fold->setTitle(checks == 0 || hasOthers ? tr("More details") : tr("%n other check(s)", nullptr, int(checks)));
+    m_fold->setVisible(!sheet.rest.empty());
     m_stepsHeading->setLines(
         {{CardLine::Kind::Section, m_clusters.isRecorded() ? tr("What there was to do") : tr("What to do")}});
     m_steps->setSteps(m_cluster, sheet.steps, m_problem->since);
@@ -155,32 +171,6 @@ void ProblemCard::showSheet(const ProblemSheet &sheet)
     m_bundle->setVisible(!m_clusters.isRecorded());
 }
 
-void ProblemCard::showMatrix(const BeliefMatrix &matrix)
-{
-    if (matrix.rows.empty()) {
-        if (m_matrix)
-            m_matrix->hide();
-        return;
-    }
-    if (!m_matrix) {
-        m_matrix = new BeliefMatrixView(m_beliefs, m_theme, this);
-        m_matrix->setObjectName(u"boardMatrix"_s);
-        m_matrix->setAccessibleName(tr("Who sees whom"));
-        m_scroll->body()->insertWidget(m_scroll->body()->indexOf(m_links), m_matrix);
-        connect(m_matrix, &BeliefMatrixView::nodeWanted, this,
-                [this](TargetId target) { Q_EMIT wanted({.page = u"node"_s, .target = target}); });
-    }
-    if (matrix != m_beliefs.matrix()) {
-        m_beliefs.setView(matrix.possible(BeliefView::Both));
-        m_beliefs.setMatrix(std::make_shared<const BeliefMatrix>(matrix), m_clusters.now());
-    }
-    const QSize least =
-        BeliefGeometry::make(m_matrix->needs(), {innerWidth(), 0}).size(matrix.rowCount(), matrix.columnCount());
-    m_matrix->fit({innerWidth(), least.height() + m_theme.unit(2)});
-    m_matrix->setFixedSize(m_matrix->sizeHint());
-    m_matrix->show();
-}
-
 bool ProblemCard::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
@@ -190,17 +180,17 @@ bool ProblemCard::eventFilter(QObject *watched, QEvent *event)
 
 void ProblemCard::keepFirstStepInSight()
 {
-    int needed = m_steps->heightOfFirst(innerWidth()) + (m_matrix && !m_matrix->isHidden() ? m_matrix->height() : 0);
-    for (const CardLinesView *lines : {m_why, m_evidence, m_links, m_background, m_stepsHeading}) {
+    if (m_isBrief || !m_problem || !isVisible() || !m_cluster.isOpen())
+        return;
+    int needed = m_steps->heightOfFirst(innerWidth());
+    for (const CardLinesView *lines : {m_why, m_evidence, m_links, m_quotes, m_changes, m_stepsHeading}) {
         if (!lines->isHidden())
             needed += lines->hasHeightForWidth() ? lines->heightForWidth(innerWidth()) : lines->sizeHint().height();
     }
-    QVBoxLayout &column = *m_scroll->body();
-    const bool goesBelow = needed > m_scroll->viewport()->height();
-    if (goesBelow == (column.indexOf(m_background) > column.indexOf(m_steps)))
-        return;
-    column.removeWidget(m_background);
-    column.insertWidget(goesBelow ? column.indexOf(m_steps) + 1 : column.indexOf(m_stepsHeading), m_background);
+    const ClusterStatePtr state = m_shown.lock();
+    m_isBrief = state && needed > m_scroll->viewport()->height();
+    if (m_isBrief)
+        showSheet(ProblemSheet::of(*state, *m_problem, !m_clusters.isRecorded(), true));
 }
 
 } // namespace rollcall

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "diagnosis/Diagnosis.h"
-#include "ui/models/BeliefModel.h"
 #include "ui/models/ClusterHandle.h"
 #include "ui/panels/Panel.h"
 
@@ -11,8 +10,8 @@ namespace rollcall {
 
 struct Incident;
 struct ProblemSheet;
-class BeliefMatrixView;
 class CardLinesView;
+class Fold;
 class ProblemChooser;
 class ScrollArea;
 class StepList;
@@ -42,8 +41,7 @@ private:
     CardLinesView *addLines(const QString &name);
     void addButtons();
     void showSheet(const ProblemSheet &sheet);
-    void showMatrix(const BeliefMatrix &matrix);
-    /// Moves the changes and checks below the steps if they would push the first step out of sight.
+    /// Makes the sheet brief if it would push the first step out of sight.
     void keepFirstStepInSight();
     void copy(const QString &command);
     /// The problem's open incident, unless it is acknowledged.
@@ -52,22 +50,24 @@ private:
 
     ClusterHandle m_cluster{m_clusters};
     std::weak_ptr<const ClusterState> m_shown;
-    int m_shownWidth = 0;
+    QSize m_shownSize;
+    bool m_isBrief = false;
     DiagnosisPtr m_diagnosis;
     const Problem *m_problem = nullptr; ///< in m_diagnosis
     QString m_command;                  ///< of the first step
     Link m_guide;
-    BeliefModel m_beliefs{BeliefView::Both};
 
     ProblemChooser *m_chooser;
     ScrollArea *m_scroll;
     CardLinesView *m_why;
     CardLinesView *m_evidence;
     CardLinesView *m_links;
-    CardLinesView *m_background;
+    CardLinesView *m_quotes;
+    CardLinesView *m_changes;
     CardLinesView *m_stepsHeading;
     StepList *m_steps;
-    BeliefMatrixView *m_matrix = nullptr; ///< created on first use
+    Fold *m_fold;
+    CardLinesView *m_rest;
     QPushButton *m_primary = nullptr;
     QPushButton *m_acknowledge = nullptr;
     QPushButton *m_bundle = nullptr;

@@ -7,13 +7,13 @@
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "guide/gates/OwnSettings.h"
 #include "guide/plan/PlanInput.h"
+#include "health/activities/ActivityCauses.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/wording/PlaceWording.h"
 #include "ui/models/Words.h"
 #include "ui/panels/Readings.h"
 #include <QJsonArray>
 #include <QRegularExpression>
-#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -32,30 +32,43 @@ public:
           m_story(storyOf(state, problem, words::wording()))
     {}
 
-    ProblemSheet build(bool isLive)
+    ProblemSheet build(bool isLive, bool isBrief)
     {
-        m_sheet.why.push_back({Kind::Title, ProblemSheet::tr("Why")});
         const Finding &cause = m_problem.cause();
-        const bool hasFigure = addVersions() || addSettings() || addLock() || addMatrix() || addStacks();
-        if (!addLog(isLive) && !hasFigure)
+        const bool isOnlySymptom = (isOfActivity(cause.code) || cause.code == Code::ErrorsHigh) && !m_problem.part;
+        m_sheet.why.push_back(
+            {Kind::Title, isOnlySymptom ? ProblemSheet::tr("The cause is not certain") : ProblemSheet::tr("Why")});
+        const bool hasFigure = addVersions() || addSettings() || addLock() || addStacks();
+        const std::optional<CardLine> toLog = addLog();
+        if (!hasFigure && m_story.quotes.empty())
             m_sheet.evidence = Readings::of(m_state, m_problem);
+        if (const Family family = familyOf(cause.code); family == Family::Membership || family == Family::Gossip)
+            addLink(ProblemSheet::tr("Show who sees whom"), {u"gossip"_s});
         if (familyOf(cause.code) == Family::Consistency && cause.code != Code::ClockSkew)
             addLink(ProblemSheet::tr("Compare the nodes"), {u"compare"_s});
-        if (m_sheet.links.empty() && !m_problem.affected().empty())
+        if (m_sheet.links.empty() && m_story.quotes.empty() && !m_problem.affected().empty())
             addLink(ProblemSheet::tr("Show the details"), {.page = u"node"_s, .target = m_problem.affected().front()});
         QString why = beyondHeadline();
-        if (hasFigure && familyOf(cause.code) == Family::Load && !m_story.evidence.empty() &&
+        if (hasFigure && why.isEmpty() && familyOf(cause.code) == Family::Load && !m_story.evidence.empty() &&
             m_story.evidence.front().result == ProblemCheck::Result::Found) { // names the function
-            why += u' ' + m_story.evidence.front().text;
+            why = m_story.evidence.front().text;
             m_story.evidence.erase(m_story.evidence.begin());
         }
         if (!why.isEmpty())
             m_sheet.why.push_back({Kind::Text, why.trimmed()});
-        m_sheet.addStory(m_story, hasFigure ? 0 : m_sheet.evidence.empty() ? 2 : 1, m_state.utc.toLocalTime().date());
-        if (m_sheet.evidence.empty())
+        std::erase_if(m_story.evidence, [this](const ProblemCheck &check) {
+            return m_story.headline.contains(check.text.chopped(1), Qt::CaseInsensitive);
+        });
+        const int leading = hasFigure ? 0 : m_sheet.evidence.empty() && !isBrief ? 2 : 1;
+        m_sheet.addStory(m_story, leading, m_state.utc.toLocalTime().date(), isBrief);
+        if (m_sheet.evidence.empty() && m_sheet.quotes.empty())
             addAnswer();
-        if (why.isEmpty() && m_sheet.evidence.empty())
+        if (toLog && isLive)
+            (m_sheet.quotes.empty() ? m_sheet.rest : m_sheet.quotes).push_back(*toLog);
+        if (why.isEmpty() && m_sheet.evidence.empty() && !isOnlySymptom)
             m_sheet.why.clear();
+        if (isLive)
+            offerSetup();
         if (isLive)
             offerGuide();
         return std::move(m_sheet);
@@ -141,50 +154,6 @@ private:
         return true;
     }
 
-    /// The nodes that do not see this one, or that it does not see.
-    std::vector<TargetId> atOddsWith(TargetId node, const BeliefBlock &block) const
-    {
-        const auto misses = [this](TargetId from, TargetId to) {
-            return std::ranges::any_of(std::array{BeliefSource::Api, BeliefSource::Gossip}, [&](BeliefSource source) {
-                const BeliefRow *row = beliefRow(m_state.target(from), source);
-                return row && row->belief(to) != Belief::Seen && row->belief(to) != Belief::Unknown;
-            });
-        };
-        std::vector<TargetId> others = block.nodes;
-        std::erase_if(others, [&](TargetId other) { return !misses(other, node) && !misses(node, other); });
-        return others;
-    }
-
-    /// Up to four nodes: blamed ones, and those at the other ends of their broken links.
-    bool addMatrix()
-    {
-        const Family family = familyOf(m_problem.cause().code);
-        if (family != Family::Membership && family != Family::Gossip)
-            return false;
-        addLink(ProblemSheet::tr("Show who sees whom"), {u"gossip"_s});
-        for (BeliefBlock &block : beliefBlocks(m_state)) {
-            std::set<TargetId> shown;
-            const auto take = [&](const std::vector<TargetId> &nodes, std::size_t upTo, bool areBlamed) {
-                for (const TargetId node : nodes) {
-                    if (shown.size() < upTo && std::ranges::binary_search(block.nodes, node) &&
-                        std::ranges::binary_search(m_problem.blamed, node) == areBlamed)
-                        shown.insert(node);
-                }
-            };
-            take(m_problem.blamed, 2, true);
-            if (shown.empty())
-                continue;
-            take(atOddsWith(*shown.begin(), block), 4, false);
-            take(block.nodes, 3, false);
-            take(m_problem.blamed, 4, true);
-            block.nodes.assign(shown.begin(), shown.end());
-            m_sheet.matrix = BeliefMatrix::make(m_state, block);
-            m_sheet.evidence.push_back({Kind::Note, ProblemSheet::tr("Each row shows whom that node sees.")});
-            return true;
-        }
-        return false;
-    }
-
     /// A bar names no function, so ordinary places with one title are one bar.
     QList<QJsonObject> summedByTitle(const QJsonArray &places) const
     {
@@ -253,25 +222,49 @@ private:
         return m_problem.cause().evidence;
     }
 
-    bool addLog(bool isLive)
+    /// Puts the line that names the cause first among the quotes. Returns the link to the log, if that was read.
+    std::optional<CardLine> addLog()
     {
         const QJsonObject entry = logEntry();
         const QString logged = Wording::plain(entry[u"logged"].toString(), 1000);
         const QDateTime at = QDateTime::fromString(entry[u"at"].toString(), Qt::ISODateWithMs);
         std::vector<ServerQuote> &quotes = m_story.quotes;
-        if (isLive && (!quotes.empty() || !logged.isEmpty() || m_problem.cause().evidence.contains(u"log")))
-            addLink(ProblemSheet::tr("Show in the log"),
-                    {.page = u"logs"_s,
-                     .from = at.isValid() || quotes.empty() ? at : quotes.front().since,
-                     .search = entry[u"node"].toString()});
-        if (logged.isEmpty() && (quotes.empty() || !m_sheet.evidence.empty()))
-            return false;
-        const QString words = logged.isEmpty() ? quotes.front().text : logged;
-        m_sheet.evidence.push_back({Kind::Quote, words, timeOf(logged.isEmpty() ? quotes.front().since : at)});
-        std::erase_if(quotes, [&words](const ServerQuote &each) { return each.text == words; });
-        dropChecksWith(words);
-        m_story.sentence.remove(u": "_s + words);
-        return true;
+        if (!logged.isEmpty()) {
+            const auto same = std::ranges::find(quotes, logged, &ServerQuote::text);
+            if (same == quotes.end()) {
+                ServerQuote &quote = *quotes.emplace(quotes.begin());
+                quote.text = logged;
+                quote.since = at;
+            } else {
+                std::rotate(quotes.begin(), same, std::next(same));
+            }
+        }
+        if (!quotes.empty()) {
+            dropChecksWith(quotes.front().text);
+            m_story.sentence.remove(u": "_s + quotes.front().text);
+        } else if (!m_problem.cause().evidence.contains(u"log")) {
+            return std::nullopt;
+        }
+        return CardLine{.kind = Kind::Link,
+                        .text = ProblemSheet::tr("Show in the log"),
+                        .link = {.page = u"logs"_s,
+                                 .from = at.isValid() || quotes.empty() ? at : quotes.front().since,
+                                 .search = entry[u"node"].toString()}};
+    }
+
+    /// A check that lacks access names the key of the cluster file, in every language.
+    void offerSetup()
+    {
+        for (const auto &[key, row] :
+             {std::pair(u"database.login"_s, u"database"_s), {u"metrics.port"_s, u"metrics"_s}}) {
+            const auto check = std::ranges::find_if(m_sheet.rest, [name = key](const CardLine &line) {
+                return line.tone == Tone::Unknown && line.text.contains(name);
+            });
+            if (check != m_sheet.rest.end())
+                m_sheet.rest.insert(std::next(check), {.kind = Kind::Remedy,
+                                                       .text = ProblemSheet::tr("Open Setup"),
+                                                       .link = {.page = u"setup"_s, .search = row}});
+        }
     }
 
     /// What the server said, for a cause with nothing to compare.
@@ -358,34 +351,40 @@ private:
 
 } // namespace
 
-void ProblemSheet::addStory(const ProblemStory &story, int leading, QDate today)
+void ProblemSheet::addStory(const ProblemStory &story, int leading, QDate today, bool isBrief)
 {
     using Kind = CardLine::Kind;
-    const std::vector<ServerQuote> quotes = story.furtherQuotes();
-    if (!quotes.empty())
-        background.push_back({Kind::Section, tr("The server says")});
-    for (const ServerQuote &quote : quotes)
-        background.push_back({Kind::Event, quote.text, words::count(double(quote.count)) + u'×'});
-    if (!story.changes.empty())
-        background.push_back({Kind::Section, tr("Changed just before")});
-    for (const ChangeLine &change : story.changes)
-        background.push_back({Kind::Event, change.text, words::moment(change.at, today)});
-
     constexpr Tone Marks[] = {Tone::Warning, Tone::Ok, Tone::Unknown};
-    bool hasHeading = false;
     for (const ProblemCheck &check : story.evidence) {
         const bool leads = check.result == ProblemCheck::Result::Found && leading-- > 0;
-        if (!leads && !std::exchange(hasHeading, true))
-            background.push_back({Kind::Section, tr("Also checked")});
-        (leads ? evidence : background)
+        (leads ? evidence : rest)
             .push_back({.kind = Kind::Check, .text = check.text, .tone = Marks[int(check.result)]});
     }
+    // The first lines stand in `part`, and the others in the rest, each under the heading.
+    const auto divide = [this, most = isBrief ? 1U : 2U](CardLines &part, const QString &heading,
+                                                         const CardLines &lines) {
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            CardLines &to = i < most ? part : rest;
+            if (i == 0 || i == most)
+                to.push_back({Kind::Section, heading});
+            to.push_back(lines[i]);
+        }
+    };
+    CardLines lines;
+    for (const ServerQuote &quote : story.quotes)
+        lines.push_back({Kind::Quote, isBrief && lines.empty() ? Wording::plain(quote.text, 200) : quote.text,
+                         quote.count > 1 ? QString(words::count(double(quote.count)) + u" ×") : QString()});
+    divide(quotes, tr("The server says"), lines);
+    lines.clear();
+    for (auto change = story.changes.rbegin(); change != story.changes.rend(); ++change)
+        lines.push_back({Kind::Event, change->text, words::moment(change->at, today)});
+    divide(changes, tr("Changed just before"), lines);
     steps = story.advice;
 }
 
-ProblemSheet ProblemSheet::of(const ClusterState &state, const Problem &problem, bool isLive)
+ProblemSheet ProblemSheet::of(const ClusterState &state, const Problem &problem, bool isLive, bool isBrief)
 {
-    return SheetBuilder(state, problem).build(isLive);
+    return SheetBuilder(state, problem).build(isLive, isBrief);
 }
 
 } // namespace rollcall

@@ -3,17 +3,14 @@
 #pragma once
 
 #include "ui/models/TrendsModel.h"
-#include "ui/models/UsersModel.h"
 #include "ui/panels/Panel.h"
 
 namespace rollcall {
 
 struct Problem;
-class SegmentedSwitch;
-class TextTableView;
 class TimeChart;
 
-/// What users do, or up to an hour of the chart that tells most about a problem, among those that have data.
+/// Up to an hour of the chart that tells most about a problem, or else of the goroutines.
 class TrendPanel final : public Panel
 {
     Q_OBJECT
@@ -23,35 +20,26 @@ public:
     /// The problem that it should tell about; null: all is well. Call before refresh().
     void setSubject(const Problem *problem);
     void refresh(ClusterKey cluster) override;
-    /// How much it has to say: about the problem or a healthy cluster, only about users in general, or nothing.
-    enum class Relevance { Telling, General, None };
+    /// What its chart is about: the problem, goroutines or threads, some other figure of a healthy cluster, or nothing
+    /// that helps.
+    enum class Relevance { Problem, Load, General, None };
     Relevance relevance() const;
 
 Q_SIGNALS:
-    void editWanted(rollcall::ClusterKey cluster);
+    /// New figures may have changed relevance().
+    void changed();
 
 private:
-    enum View { Users, Chart };
-
-    View suggestedView() const;
-    bool tellsOfProblem() const;
-    void showView();
     void showChart();
     void makeChart();
-    void openRow(const QModelIndex &index);
     void openTrends(const QDateTime &from = {}, const QDateTime &to = {});
 
-    Prompts &m_prompts;
-    OpenClusters &m_live;
     TrendsModel m_model;
-    UsersModel m_users;
-    std::optional<View> m_chosen, m_ofProblem;
-    std::optional<Code> m_cause;
-    int m_worstRow = 0;
+    std::optional<Code> m_cause; ///< if a chart may tell about it
+    bool m_hasProblem = false;
+    bool m_hasLoad = false; ///< the nodes report goroutines or threads, even if none are stored yet
 
-    SegmentedSwitch *m_views;
     Label *m_note;
-    TextTableView *m_table = nullptr;
     TimeChart *m_chart = nullptr; ///< created with the first data, to keep the start quick
 };
 

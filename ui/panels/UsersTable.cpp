@@ -125,15 +125,21 @@ TextTableView *makeUsersTable(UsersModel &model, const Theme &theme, QWidget *pa
     return table;
 }
 
-void fitUsersTable(TextTableView &table, const UsersModel &model, const Theme &theme)
+int usersTableHeight(const Theme &theme, int rows)
+{
+    const int line = QFontMetrics(theme.font(Theme::Text::Body)).height();
+    return line + theme.unit(2) + rows * (line + theme.unit());
+}
+
+void fitUsersTable(TextTableView &table, const UsersModel &model, const Theme &theme, int shownRows)
 {
     if (table.isColumnHidden(UsersModel::LastWorked) == model.isSmall())
         chooseColumns(table, model.isSmall());
     // The line about the other activities follows the last row.
-    table.setMaximumHeight(model.isSmall() ? table.horizontalHeader()->height() + model.rowCount() * theme.unit(3.9) + 4
+    table.setMaximumHeight(model.isSmall() ? table.horizontalHeader()->height() + shownRows * theme.unit(3.9) + 4
                                            : QWIDGETSIZE_MAX);
     const QRect room(0, 0, table.viewport()->width() - table.columnWidth(UsersModel::Name) - 2 * cellMargin(theme), 0);
-    const int height = std::clamp(table.viewport()->height() / model.rowCount(), theme.unit(2.75), theme.unit(3.9));
+    const int height = std::clamp(table.viewport()->height() / shownRows, theme.unit(2.5), theme.unit(3.9));
     for (int row = 0; row < model.rowCount(); ++row) {
         const QString text = model.row(row).cells[UsersModel::Course];
         if (const int span = text.isEmpty() || model.isSmall() ? 1 : 4;

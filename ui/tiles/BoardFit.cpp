@@ -130,12 +130,14 @@ BoardFit arrange(const Theme &theme, const std::vector<BoardModel::Section> &sec
 
 } // namespace
 
-BoardFit BoardFit::make(const Theme &theme, const BoardModel &model, Density density, const QSize &room)
+BoardFit BoardFit::make(const Theme &theme, const BoardModel &model, Density density, const QSize &room,
+                        const PartsSize &parts)
 {
     if (density == Density::Desk) {
         BoardFit fit{TilePainter(theme, density), TilePainter(theme, Density::Chip), {}};
-        fit.layout = fit.diagram.emplace(theme, model, fit.large, fit.small, room.width()).layout();
-        if (fit.layout.height() <= room.height() && fit.diagram->isReadable())
+        fit.layout = fit.diagram.emplace(theme, model, fit.large, fit.small, room.width(), parts).layout();
+        const int spared = fit.diagram->placeOfParts().isEmpty() ? 0 : parts.inRow.height() + theme.unit();
+        if (fit.layout.height() <= room.height() + spared && fit.diagram->isReadable())
             return fit;
     }
     const std::vector<BoardModel::Section> sections = model.sections();
@@ -143,7 +145,7 @@ BoardFit BoardFit::make(const Theme &theme, const BoardModel &model, Density den
         room.height() < TileLayout::height(Density::Desk, TilePainter(theme, Density::Desk).metrics()) * 3 / 2;
     std::vector<Form> forms = formsFor(density, sections.size() > 1, isCramped);
     const bool areMany = !sections.empty() && model.tileCount() - sections.front().shared > int(BoardShape::MostNodes);
-    if (areMany && (density == Density::Desk || (density == Density::Wall && sections.front().sick > 0)))
+    if (density == Density::Wall ? !sections.empty() && sections.front().sick > 0 : areMany && density == Density::Desk)
         std::erase_if(forms, [](const Form &form) { return form.which == Form::Large::All; });
     // The wall is as large as its screen allows, whatever the text size.
     const double zoom = density == Density::Wall ? 1 / theme.textScale() : 1;

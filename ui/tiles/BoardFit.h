@@ -19,8 +19,9 @@ struct BoardFit
     int captionHeight = 0;                    ///< see BoardLayout::Measures
 
     /// `density` is the user's choice. On the wall, everything fits into `room`; otherwise healthy nodes become small
-    /// if large ones do not fit.
-    static BoardFit make(const Theme &theme, const BoardModel &model, Density density, const QSize &room);
+    /// if large ones do not fit. `room` is without the parts, which a diagram may take in.
+    static BoardFit make(const Theme &theme, const BoardModel &model, Density density, const QSize &room,
+                         const PartsSize &parts = {});
 };
 
 } // namespace rollcall

@@ -36,7 +36,6 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
 {
     setObjectName(QStringLiteral("board"));
     setAccessibleName(tr("Board"));
-    setAccessibleDescription(tr("The nodes, worst first"));
     setFrameShape(QFrame::NoFrame);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
@@ -90,10 +89,13 @@ void BoardView::setDensity(Density density)
         scrollTo(currentIndex());
 }
 
-void BoardView::setHeightBudget(int height)
+void BoardView::setHeightBudget(int height, const PartsSize &parts)
 {
-    if (std::exchange(m_budget, height) != height)
-        relayout();
+    if (height == m_budget && parts == m_parts)
+        return;
+    m_budget = height;
+    m_parts = parts;
+    relayout();
 }
 
 int BoardView::contentHeight() const
@@ -140,16 +142,21 @@ void BoardView::restyle()
 
 void BoardView::relayout()
 {
-    const std::pair before(contentHeight(), trunk());
+    const std::tuple before(contentHeight(), placeOfParts(), showsIslands());
     m_shape = BoardShape::of(m_model);
     const QSize room(viewport()->width(), m_density == Density::Wall ? viewport()->height() : m_budget);
-    m_fit = std::make_unique<BoardFit>(BoardFit::make(m_theme, m_model, m_density, room));
+    m_fit = std::make_unique<BoardFit>(BoardFit::make(m_theme, m_model, m_density, room, m_parts));
     m_columns->setGeometry(m_theme.unit(2), 0, room.width() - m_theme.unit(4), viewportMargins().top());
     m_hovered = -1;
+    QStringList description{tr("The nodes, worst first")};
+    for (const BoardShape::Island &island : m_shape.islands)
+        description << BoardShape::tr("%1: %2").arg(island.names.join(u", "), island.label);
+    if (const QString text = description.join(u". "); text != accessibleDescription())
+        setAccessibleDescription(text);
     updateCaptions();
     updateGeometries();
     viewport()->update();
-    if (std::pair(contentHeight(), trunk()) != before)
+    if (std::tuple(contentHeight(), placeOfParts(), showsIslands()) != before)
         Q_EMIT contentHeightChanged();
 }
 
@@ -242,9 +249,22 @@ void BoardView::scrollContentsBy(int, int dy)
     setHovered(-1);
 }
 
+void BoardView::updateScales()
+{
+    const auto [first, last] = m_fit->layout.rowsBetween(verticalOffset(), verticalOffset() + viewport()->height());
+    std::map<ClusterKey, TrendScale> scales;
+    for (int row = first; row <= last && row < m_model.rowCount(); ++row) {
+        if (m_model.kind(row) == BoardModel::RowKind::Node && !m_fit->layout.isSmall(row))
+            scales[m_model.cluster(row)].add(*m_model.tile(row));
+    }
+    if (std::exchange(m_scales, scales) != scales)
+        viewport()->update();
+}
+
 void BoardView::paintEvent(QPaintEvent *event)
 {
     executeDelayedItemsLayout();
+    updateScales();
     QPainter painter(viewport());
     painter.fillRect(event->rect(), m_theme.colours().card);
     const int offset = verticalOffset();
@@ -268,8 +288,12 @@ void BoardView::paintEvent(QPaintEvent *event)
             continue;
         }
         const TilePainter &tiles = m_fit->layout.isSmall(row) ? m_fit->small : m_fit->large;
+        const auto scale = m_scales.find(m_model.cluster(row));
         tiles.paint(painter, rect, *m_model.tile(row),
-                    {.isCurrent = row == current, .isHovered = row == m_hovered, .hasFocus = hasFocus()});
+                    {.isCurrent = row == current,
+                     .isHovered = row == m_hovered,
+                     .hasFocus = hasFocus(),
+                     .scale = scale == m_scales.end() ? TrendScale() : scale->second});
     }
 }
 

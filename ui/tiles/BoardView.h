@@ -8,6 +8,7 @@
 #include "ui/tiles/BoardFit.h"
 
 #include <QListView>
+#include <map>
 #include <memory>
 
 class QTimer;
@@ -34,10 +35,12 @@ public:
     void reset() override;
     /// The height needed to show everything.
     int contentHeight() const;
-    std::optional<int> trunk() const { return m_fit->diagram ? m_fit->diagram->trunk() : std::nullopt; }
+    /// Where the diagram leaves room for the parts; empty if they have to stand below the view.
+    QRect placeOfParts() const { return m_fit->diagram ? m_fit->diagram->placeOfParts() : QRect(); }
+    bool showsIslands() const { return m_fit->diagram && m_fit->diagram->showsIslands(); }
     const BoardCaptions &captions() const { return m_captions; }
     /// Healthy nodes become small if large tiles would need more than this height.
-    void setHeightBudget(int height);
+    void setHeightBudget(int height, const PartsSize &parts = {});
 
 Q_SIGNALS:
     /// A tile was clicked or opened with Enter.
@@ -45,7 +48,7 @@ Q_SIGNALS:
 
     /// The strip of a cluster was clicked, or opened with Shift+Enter.
     void clusterOpened(rollcall::ClusterKey cluster);
-    /// Also emitted when trunk() moves.
+    /// Also emitted when placeOfParts() or showsIslands() changes.
     void contentHeightChanged();
     void captionsChanged();
 
@@ -76,6 +79,8 @@ private:
     void relayout();
     void updateCaptions();
     void paintCaptions(QPainter &painter) const;
+    /// Repaints all tiles if their scale has changed.
+    void updateScales();
     void setHovered(int row);
     void holdOrder();
     void showToolTip(const QPoint &position, const QPoint &globalPosition);
@@ -89,6 +94,8 @@ private:
     BoardCaptions m_captions;
     bool m_isKeyed = false; ///< the keyboard is in use, so the current tile is marked
     int m_budget = 0;
+    PartsSize m_parts;
+    std::map<ClusterKey, TrendScale> m_scales; ///< of the tiles in sight
     int m_hovered = -1;
     int m_pressed = -1;
     QTimer *m_pointerRests = nullptr;

@@ -6,87 +6,140 @@
 #include "ui/theme/StateShape.h"
 
 #include <QPainter>
+#include <array>
 #include <numeric>
 
 namespace rollcall {
 
-ShapeDiagram::ShapeDiagram(const Theme &theme, const BoardModel &model, const TilePainter &tiles,
-                           const TilePainter &chips, int width)
-    : m_theme(&theme), m_width(width)
+namespace {
+
+enum class ChipDetail { Whole, Brief, Cause };
+
+int chipWidth(const TileContent &tile, const TilePainter &chips, ChipDetail detail)
 {
-    const BoardShape shape = BoardShape::of(model);
-    m_isReadable = !shape.nodes.empty();
-    if (!m_isReadable)
-        return;
-    m_front = placeChips(model, shape.front, chips);
-    placeNodes(model, shape.nodes, tiles);
-    m_stores = placeChips(model, shape.stores, chips);
-    const auto isLinked = [](const BoardShape::Part &node) { return node.down != BoardShape::Path::Unobserved; };
-    if (!shape.hasOtherParts || std::ranges::none_of(shape.nodes, isLinked))
-        return;
-    if (m_stores.empty()) {
-        m_trunk = (width - 1) / 2;
-        m_bottom += theme.unit(1.75) - theme.unit(1); // the nodes' level line becomes the bottom edge
-    } else {
-        const int beside = std::min(m_stores.back().rect.right() + theme.unit(2), width - theme.unit(0.5));
-        m_trunk = std::max(m_nodes.back().rect.center().x(), beside);
-    }
+    QString text = detail == ChipDetail::Cause ? tile.reason : tile.detail(detail == ChipDetail::Brief);
+    std::ranges::replace_if(
+        text, [](QChar letter) { return letter.isDigit(); }, QChar(u'0')); // figures change
+    return chips.widthFor(tile.name, text);
 }
 
-void ShapeDiagram::placeLine(Tier &tier, std::span<const BoardShape::Part> parts, const std::vector<int> &widths,
-                             int height, int gap)
+} // namespace
+
+ShapeDiagram::ShapeDiagram(const Theme &theme, const BoardModel &model, const TilePainter &tiles,
+                           const TilePainter &chips, int width, const PartsSize &parts)
+    : m_theme(&theme), m_shape(BoardShape::of(model)), m_width(width), m_isReadable(!m_shape.nodes.empty())
 {
-    const int taken = std::reduce(widths.begin(), widths.end(), gap * (int(widths.size()) - 1));
+    m_isSideways =
+        m_shape.nodes.size() == 1 && m_shape.front.size() <= 1 && placeSideways(model, tiles, chips, parts.inColumn);
+    if (!m_isReadable || m_isSideways)
+        return;
+    m_front = placeChips(model, m_shape.front, chips);
+    m_bottom += m_front.empty() ? 0 : theme.unit(2);
+    placeNodes(model, tiles);
+    m_bottom += theme.unit(0.5);
+    m_stores = placeChips(model, m_shape.stores, chips, parts.inRow);
+}
+
+bool ShapeDiagram::placeSideways(const BoardModel &model, const TilePainter &tiles, const TilePainter &chips,
+                                 QSize parts)
+{
+    const int gap = m_theme->unit(3.5);
+    const int chip = TileLayout::height(Density::Chip, chips.metrics());
+    const int line = chip + m_theme->unit(0.75);
+    const int front =
+        m_shape.front.empty() ? 0 : chipWidth(*model.tile(m_shape.front[0].row), chips, ChipDetail::Cause);
+    int back = parts.width();
+    for (const BoardShape::Part &store : m_shape.stores)
+        back = std::max(back, chipWidth(*model.tile(store.row), chips, ChipDetail::Brief));
+    const int sides = (front > 0 ? front + gap : 0) + (back > 0 ? back + gap : 0);
+    const QSize node(std::min(m_width - 2 * m_theme->padding() - sides, m_theme->unit(42)),
+                     TileLayout::height(Density::Desk, tiles.metrics()));
+    if (node.width() < std::max(m_theme->unit(24), tiles.widthFor(model.tile(m_shape.nodes[0].row)->name)))
+        return false;
+
+    const int column = int(m_shape.stores.size()) * line + parts.height() - (parts.isEmpty() ? line - chip : 0);
+    m_bottom = m_theme->unit(1) + std::max(column, node.height());
+    const int middle = (m_theme->unit(1) + m_bottom) / 2;
+    int x = (m_width - sides - node.width()) / 2;
+    if (front > 0) {
+        m_front.push_back({m_shape.front[0], QRect(x, middle - chip / 2, front, chip)});
+        x += front + gap;
+    }
+    m_nodes.push_back({m_shape.nodes[0], QRect(QPoint(x, middle - node.height() / 2), node)});
+    QPoint at(x + node.width() + gap, middle - column / 2);
+    for (const BoardShape::Part &store : m_shape.stores) {
+        m_stores.push_back({store, QRect(at, QSize(back, chip))});
+        at.ry() += line;
+    }
+    m_parts = QRect(at, QSize(back, parts.height()));
+    return true;
+}
+
+QPoint ShapeDiagram::placeLine(Tier &tier, std::span<const BoardShape::Part> parts, const std::vector<int> &widths,
+                               int height, int gap, int after)
+{
+    const int taken = std::reduce(widths.begin(), widths.end(), gap * int(widths.size())) + (after > 0 ? after : -gap);
     m_isReadable &= taken <= m_width - m_theme->unit(2);
-    // Between two lines of nodes, links run to both other tiers.
-    QPoint at((m_width - taken) / 2, m_bottom + m_theme->unit(m_bottom == 0 ? 1 : tier.empty() ? 3 : 4.5));
+    QPoint at((m_width - taken) / 2, m_bottom + m_theme->unit(1));
     for (std::size_t i = 0; i < parts.size(); ++i) {
         tier.push_back({parts[i], QRect(at, QSize(widths[i], height))});
         at.rx() += widths[i] + gap;
     }
     m_bottom = at.y() + height;
+    return at;
 }
 
 ShapeDiagram::Tier ShapeDiagram::placeChips(const BoardModel &model, const std::vector<BoardShape::Part> &parts,
-                                            const TilePainter &chips)
+                                            const TilePainter &chips, QSize beside)
 {
-    enum class Detail { Whole, Brief, Cause };
-    const int gap = m_theme->unit(2.5);
-    const auto widthOf = [&](const BoardShape::Part &part, Detail detail) {
-        const TileContentPtr tile = model.tile(part.row);
-        QString text = detail == Detail::Cause ? tile->reason : tile->detail(detail == Detail::Brief);
-        std::ranges::replace_if(
-            text, [](QChar letter) { return letter.isDigit(); }, QChar(u'0')); // figures change
-        return chips.widthFor(tile->name, text);
-    };
+    const int gap = m_theme->unit(0.75);
     std::vector<int> widths(parts.size());
-    for (const Detail detail : {Detail::Whole, Detail::Brief, Detail::Cause}) {
-        std::ranges::transform(parts, widths.begin(),
-                               [&](const BoardShape::Part &part) { return widthOf(part, detail); });
-        if (std::reduce(widths.begin(), widths.end(), gap * int(parts.size())) <= m_width - m_theme->gap())
-            break;
+    const auto fitsWith = [&](int more) {
+        return std::ranges::any_of(
+            std::array{ChipDetail::Whole, ChipDetail::Brief, ChipDetail::Cause}, [&](auto detail) {
+                std::ranges::transform(parts, widths.begin(), [&](const BoardShape::Part &part) {
+                    return chipWidth(*model.tile(part.row), chips, detail);
+                });
+                return std::reduce(widths.begin(), widths.end(), gap * int(parts.size()) + more) <=
+                       m_width - 2 * m_theme->padding();
+            });
+    };
+    if (!fitsWith(beside.width())) {
+        beside = {0, 0};
+        fitsWith(0);
     }
     Tier tier;
-    if (!parts.empty())
-        placeLine(tier, parts, widths, TileLayout::height(Density::Chip, chips.metrics()), gap);
+    if (!parts.empty() || !beside.isEmpty())
+        m_parts = QRect(
+            placeLine(tier, parts, widths, TileLayout::height(Density::Chip, chips.metrics()), gap, beside.width()),
+            beside);
     return tier;
 }
 
-void ShapeDiagram::placeNodes(const BoardModel &model, std::span<const BoardShape::Part> parts,
-                              const TilePainter &tiles)
+/// The room for frames is kept while there are none, so that no tile moves when a list is lost.
+int ShapeDiagram::frameTop() const
 {
+    return m_shape.hasLists ? QFontMetrics(m_theme->font(Theme::Text::Caption)).height() + m_theme->unit(1) : 0;
+}
+
+void ShapeDiagram::placeNodes(const BoardModel &model, const TilePainter &tiles)
+{
+    std::span<const BoardShape::Part> parts = m_shape.nodes;
     int narrowest = TileLayout::narrowest(Density::Desk, tiles.metrics());
     for (const BoardShape::Part &part : parts)
         narrowest = std::max(narrowest, tiles.widthFor(model.tile(part.row)->name));
-    const int gap = m_theme->gap();
-    const int room = m_width - 2 * m_theme->padding() + gap;
+    const int rim = m_shape.hasLists ? m_theme->unit(0.75) : 0;
+    const int gap = m_shape.hasLists ? m_theme->unit(2.75) : m_theme->gap();
+    const int room = m_width - 2 * (m_theme->padding() + rim) + gap;
     const int count = int(parts.size());
     const int columns = count * (narrowest + gap) <= room ? count : (count + 1) / 2;
     const int width = std::max(narrowest, std::min(room / columns - gap, m_theme->unit(40)));
     while (!parts.empty()) {
         const std::size_t inLine = std::min(parts.size(), std::size_t(columns));
+        m_bottom += frameTop() + (m_nodes.empty() || m_front.empty() ? 0 : m_theme->unit(1.75));
         placeLine(m_nodes, parts.first(inLine), std::vector<int>(inLine, width),
                   TileLayout::height(Density::Desk, tiles.metrics()), gap);
+        m_bottom += rim;
         parts = parts.subspan(inLine);
     }
 }
@@ -101,74 +154,88 @@ BoardLayout ShapeDiagram::layout() const
     return {std::move(tiles), m_bottom + m_theme->unit(1)};
 }
 
+void ShapeDiagram::paintBreak(QPainter &painter, const QPointF &centre) const
+{
+    QRectF mark(0, 0, m_theme->unit(1.75), m_theme->unit(1.75));
+    mark.moveCenter(centre + QPointF(0.5, 0.5));
+    paintShape(painter, mark, Shape::Octagon, m_theme->colours().critical, m_theme->colours().card);
+}
+
 /// A break is marked on the line's first stretch.
-void ShapeDiagram::paintLink(QPainter &painter, const QPolygon &line, BoardShape::Path path, const QString &label) const
+void ShapeDiagram::paintLink(QPainter &painter, const QPolygon &line, BoardShape::Path path) const
 {
     if (path == BoardShape::Path::Unobserved)
         return;
-    const Colours &colours = m_theme->colours();
-    painter.setPen(colours.control);
+    painter.setPen(m_theme->colours().control);
     painter.drawPolyline(line);
-    if (path == BoardShape::Path::Works)
-        return;
-    QRectF mark(0, 0, m_theme->unit(1.75), m_theme->unit(1.75));
-    mark.moveCenter(QLineF(line[0], line[1]).center() + QPointF(0.5, 0.5));
-    paintShape(painter, mark, Shape::Octagon, colours.critical, colours.card);
-    painter.setPen(colours.text);
-    painter.setFont(m_theme->font(Theme::Text::Caption));
-    painter.drawText(mark.translated(m_theme->unit(2.25), 0), Qt::AlignVCenter | Qt::TextDontClip, label);
+    if (path == BoardShape::Path::Broken)
+        paintBreak(painter, QLineF(line[0], line[1]).center());
 }
 
-/// Joins two tiers by a level line, which leaves the nodes' side room for marks.
-void ShapeDiagram::paintLinks(QPainter &painter, const Tier &upper, const Tier &lower) const
+void ShapeDiagram::paintLinks(QPainter &painter) const
 {
-    const auto isLinked = [](const Box &box) {
-        return box.part.up != BoardShape::Path::Unobserved && !box.part.isReplica;
-    };
-    const auto hub = std::ranges::find_if(lower, isLinked);
-    const bool isToNodes = &lower == &m_nodes;
-    const std::optional<int> trunk = isToNodes ? std::nullopt : m_trunk;
-    if (upper.empty() || (hub == lower.end() && !trunk))
+    if (!m_shape.hasProxy)
         return;
-    const int stub = m_theme->unit(1.75);
-    const QPoint joint(trunk ? *trunk : hub->rect.center().x(),
-                       isToNodes ? hub->rect.top() - stub : upper.back().rect.bottom() + stub);
-    if (trunk)
-        paintLink(painter, QPolygon{joint, QPoint(joint.x(), m_bottom + m_theme->unit(1))}, BoardShape::Path::Works);
-    const auto from = [&](const Box &box, int y) {
-        const int x = box.rect.center().x();
-        if (std::abs(y - joint.y()) <= stub)
-            return QPolygon{QPoint(x, y), QPoint(x, joint.y()), joint};
-        // Goes round the other line of nodes.
-        const int level = isToNodes ? y - stub : y + stub;
-        const int edge = m_nodes.front().rect.left() - m_theme->unit();
-        const int side = isToNodes ? edge : m_width - edge;
-        return QPolygon{QPoint(x, y), QPoint(x, level), QPoint(side, level), QPoint(side, joint.y()), joint};
-    };
-    for (const Box &box : upper)
-        paintLink(painter, from(box, box.rect.bottom()), box.part.down, box.part.label);
-    for (const Box &box : lower) {
-        if (isLinked(box))
-            paintLink(painter, from(box, box.rect.top()), isToNodes ? box.part.up : BoardShape::Path::Works);
+    const QRect &proxy = m_front.back().rect;
+    if (m_isSideways) {
+        const QPoint start(m_nodes[0].rect.left(), proxy.center().y());
+        return paintLink(painter, QPolygon{start, QPoint(proxy.right(), start.y())}, m_nodes[0].part.up);
     }
+    const int stub = m_theme->unit(1.75);
+    const QPoint hub(proxy.center().x(), proxy.bottom());
+    const int level = m_nodes.front().rect.top() - frameTop() - stub;
+    const int side = m_nodes.front().rect.left() - m_theme->unit(m_shape.hasLists ? 1.5 : 1);
+    for (const Box &node : m_nodes) {
+        const QPoint start(node.rect.center().x(), node.rect.top() - frameTop());
+        QPolygon line{start, start - QPoint(0, stub)};
+        if (line.last().y() != level) // goes round the first line of nodes
+            line << QPoint(side, line.last().y()) << QPoint(side, level);
+        paintLink(painter, line << QPoint(hub.x(), level) << hub, node.part.up);
+    }
+}
+
+/// Tiles keep their places, so an island may come in several frames, which then name its nodes.
+void ShapeDiagram::paintIslands(QPainter &painter) const
+{
+    const Colours &colours = m_theme->colours();
+    const int rim = m_theme->unit(0.75);
+    painter.setFont(m_theme->font(Theme::Text::Caption));
+    painter.setBrush(Qt::NoBrush);
+    std::vector<QPointF> breaks;
+    for (auto first = m_nodes.begin(), end = first; first != m_nodes.end(); first = end) {
+        const auto isBeside = [first](const Box &box) { return box.rect.top() == first->rect.top(); };
+        end = std::find_if(first, m_nodes.end(),
+                           [&](const Box &box) { return box.part.island != first->part.island || !isBeside(box); });
+        if (first->part.island < 0)
+            continue;
+        const BoardShape::Island &island = m_shape.islands[std::size_t(first->part.island)];
+        const QRect frame = (first->rect | std::prev(end)->rect).adjusted(-rim, -frameTop(), rim, rim);
+        const bool isSick = island.state >= State::Warning;
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(QPen(isSick ? colours.shape(toneOf(island.state)) : colours.control, 1, Qt::DashLine));
+        painter.drawRoundedRect(QRectF(frame).adjusted(0.5, 0.5, -0.5, -0.5), Theme::CardRadius, Theme::CardRadius);
+        const QString label = end - first == island.names.size()
+                                  ? island.label
+                                  : BoardShape::tr("%1: %2").arg(island.label, island.names.join(u", "));
+        const QRect line(first->rect.left() + 2, frame.top(), frame.width() - 2 * rim - 2, frameTop());
+        painter.setPen(isSick ? colours.ink(toneOf(island.state)) : colours.secondary);
+        painter.drawText(line, Qt::AlignVCenter, painter.fontMetrics().elidedText(label, Qt::ElideRight, line.width()));
+        if (end == m_nodes.end() || !isBeside(*end) || end->part.island < 0)
+            continue;
+        if (const BoardShape::Island &next = m_shape.islands[std::size_t(end->part.island)];
+            next.group == island.group && std::max(next.state, island.state) == State::Critical)
+            breaks.emplace_back((std::prev(end)->rect.right() + end->rect.left()) / 2.0, end->rect.center().y());
+    }
+    for (const QPointF &centre : breaks)
+        paintBreak(painter, centre);
 }
 
 void ShapeDiagram::paint(QPainter &painter) const
 {
-    paintLinks(painter, m_front, m_nodes);
-    paintLinks(painter, m_nodes, m_stores);
-    for (const Box &box : m_stores) {
-        if (box.part.isReplica) {
-            const QPoint start(box.rect.left(), box.rect.center().y());
-            const QPoint primary = m_stores.front().rect.center();
-            const int beside = start.x() - m_theme->unit(2);
-            // Further replicas go round those in between.
-            const int y = &box == m_stores.data() + 1 ? start.y() : m_bottom + m_theme->unit(0.5);
-            paintLink(painter,
-                      QPolygon{start, QPoint(beside, start.y()), QPoint(beside, y), QPoint(primary.x(), y), primary},
-                      box.part.up);
-        }
-    }
+    painter.save();
+    paintLinks(painter);
+    paintIslands(painter);
+    painter.restore();
 }
 
 } // namespace rollcall

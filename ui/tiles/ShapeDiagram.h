@@ -10,18 +10,28 @@
 
 namespace rollcall {
 
-/// Places the tiers of a BoardShape below each other, and paints their links.
+/// The room that the chips of the parts need; see PartStrip. Empty if there are none.
+struct PartsSize
+{
+    QSize inRow = {0, 0};
+    QSize inColumn = {0, 0};
+    bool operator==(const PartsSize &) const = default;
+};
+
+/// Places the tiers of a BoardShape below each other, or side by side for one node. Paints the links from the proxy,
+/// and a frame around the nodes that see each other.
 class ShapeDiagram
 {
 public:
     ShapeDiagram(const Theme &theme, const BoardModel &model, const TilePainter &tiles, const TilePainter &chips,
-                 int width);
+                 int width, const PartsSize &parts);
 
     /// Whether the model has a shape, and the width is enough for every name and cause.
     bool isReadable() const { return m_isReadable; }
+    bool showsIslands() const { return !m_shape.islands.empty(); }
     BoardLayout layout() const;
-    /// Where the line to the other parts leaves the bottom edge; absent if there is none.
-    std::optional<int> trunk() const { return m_trunk; }
+    /// Left free for the parts; empty if they do not fit beside the database servers.
+    const QRect &placeOfParts() const { return m_parts; }
     void paint(QPainter &painter) const;
 
 private:
@@ -32,18 +42,26 @@ private:
     };
     using Tier = std::vector<Box>;
 
-    void placeLine(Tier &tier, std::span<const BoardShape::Part> parts, const std::vector<int> &widths, int height,
-                   int gap);
-    Tier placeChips(const BoardModel &model, const std::vector<BoardShape::Part> &parts, const TilePainter &chips);
-    void placeNodes(const BoardModel &model, std::span<const BoardShape::Part> parts, const TilePainter &tiles);
-    void paintLinks(QPainter &painter, const Tier &upper, const Tier &lower) const;
-    void paintLink(QPainter &painter, const QPolygon &line, BoardShape::Path path, const QString &label = {}) const;
+    bool placeSideways(const BoardModel &model, const TilePainter &tiles, const TilePainter &chips, QSize parts);
+    /// Returns the point after its last box. `after` pixels stay free there.
+    QPoint placeLine(Tier &tier, std::span<const BoardShape::Part> parts, const std::vector<int> &widths, int height,
+                     int gap, int after = 0);
+    Tier placeChips(const BoardModel &model, const std::vector<BoardShape::Part> &parts, const TilePainter &chips,
+                    QSize beside = {0, 0});
+    void placeNodes(const BoardModel &model, const TilePainter &tiles);
+    int frameTop() const;
+    void paintLinks(QPainter &painter) const;
+    void paintLink(QPainter &painter, const QPolygon &line, BoardShape::Path path) const;
+    void paintBreak(QPainter &painter, const QPointF &centre) const;
+    void paintIslands(QPainter &painter) const;
 
     const Theme *m_theme;
+    BoardShape m_shape;
     int m_width;
     int m_bottom = 0; ///< of the tiers placed so far
     bool m_isReadable = true;
-    std::optional<int> m_trunk;
+    bool m_isSideways = false;
+    QRect m_parts;
     Tier m_front;
     Tier m_nodes;
     Tier m_stores;

@@ -104,21 +104,19 @@ void TilePainter::text(QPainter &painter, const Face &face, const QRect &rect, i
                      face.width(text) < rect.width() ? text : face.metrics.elidedText(text, elide, rect.width()));
 }
 
-void TilePainter::sparkline(QPainter &painter, const QRect &rect, const TileContent &tile) const
+void TilePainter::sparkline(QPainter &painter, const QRect &rect, int height, const TileContent &tile,
+                            TrendScale scale) const
 {
-    if (tile.trend.size() < 2 || rect.width() < 8)
+    if (!tile.isNode || tile.trend.size() < 2 || rect.width() < 8)
         return;
-    // An axis from zero would hide the start of a leak, and one from the lowest value would exaggerate noise. The axis
-    // spans at least the average value.
-    const double middle = (tile.trendHighest + tile.trendLowest) / 2;
-    const double span = std::max({tile.trendHighest - tile.trendLowest, middle, 1.0});
-    const QRectF box = QRectF(rect).adjusted(0, 1, 0, -m_metrics.unit / 2.0);
-    const double start = std::min(tile.trend.front().x, 0.98);
+    scale.add(tile);
+    const QRectF box = QRectF(rect).adjusted(0, 1, 0, 0);
+    const double start = std::min(scale.start, 0.98);
+    const double unit = std::min(height / scale.top(), box.height() / std::max(tile.trendHighest, 1.0));
     const auto place = [&](const TrendPoint &point) {
-        return QPointF(box.left() + (point.x - start) / (1 - start) * box.width(),
-                       box.bottom() - (point.y - tile.trendLowest) / span * box.height());
+        return QPointF(box.left() + (point.x - start) / (1 - start) * box.width(), box.bottom() - point.y * unit);
     };
-    const QColor colour = isGreyed(tile) || !tile.isNode ? m_colours.unknown : m_colours.chartLine(tile.index);
+    const QColor colour = isGreyed(tile) ? m_colours.unknown : m_colours.chartLine(tile.index);
     const auto draw = [&](const QPolygonF &line) {
         painter.setRenderHint(QPainter::Antialiasing, false);
         painter.setPen(Qt::NoPen);
@@ -204,9 +202,9 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
     if (m_density == Density::Chip)
         paintChipTexts(painter, layout.name.translated(rect.topLeft()), tile);
     else if (m_density == Density::List)
-        paintRowTexts(painter, rect, layout, tile);
+        paintRowTexts(painter, rect, layout, tile, look.scale);
     else if (m_density != Density::Mark)
-        paintTileTexts(painter, rect, layout, tile);
+        paintTileTexts(painter, rect, layout, tile, look.scale);
     if (look.isCurrent)
         paintPlate(painter, rect, QPen(m_colours.accent, look.hasFocus ? 2 : 1), Qt::NoBrush, Theme::ControlRadius);
 }
@@ -229,12 +227,17 @@ int TilePainter::paintFoot(QPainter &painter, const QRect &line, const TileConte
     const Face &face = hasReason ? m_captionBold : m_caption;
     const QColor ink = isGreyed(tile) || (tile.isStale && !hasReason) ? m_colours.secondary : m_colours.text;
     const QString &left = hasReason ? tile.reason : tile.loadWords.isEmpty() ? tile.word : tile.loadWords;
-    const QString &right = !tile.corner.isEmpty() ? tile.corner : tile.cpu.isEmpty() ? tile.latency : tile.cpu;
-    if (face.width(left) + m_metrics.unit + m_caption.width(right) < line.width())
-        text(painter, m_caption, line, Qt::AlignRight, !hasReason && left.contains(right) ? QString() : right,
-             m_colours.secondary);
-    else
-        notes << tile.corner;
+    QStringList asides{tile.corner, tile.role};
+    asides.removeAll(QString());
+    const QString minor = tile.isLeader                            ? Tile::tr("presumed leader")
+                          : tile.loadWords.isEmpty() && !hasReason ? tile.latency
+                                                                   : QString();
+    if (const QString right = asides.value(0, minor);
+        face.width(left) + m_metrics.unit + m_caption.width(right) < line.width()) {
+        text(painter, m_caption, line, Qt::AlignRight, right, m_colours.secondary);
+        asides.removeOne(right);
+    }
+    notes << asides;
     if (face.width(left) < line.width()) {
         text(painter, face, line, Qt::AlignLeft, left, ink);
         return 1;
@@ -250,7 +253,7 @@ int TilePainter::paintFoot(QPainter &painter, const QRect &line, const TileConte
 
 /// The name and the cause come first. What has no room beside them becomes a note above the sparkline.
 void TilePainter::paintTileTexts(QPainter &painter, const QRect &rect, const TileLayout &layout,
-                                 const TileContent &tile) const
+                                 const TileContent &tile, const TrendScale &scale) const
 {
     QStringList notes{tile.silence};
     const int lines = paintFoot(painter, layout.reason.translated(rect.topLeft()), tile, notes);
@@ -261,9 +264,6 @@ void TilePainter::paintTileTexts(QPainter &painter, const QRect &rect, const Til
         text(painter, m_caption, head, Qt::AlignRight, tile.shortProduct, m_colours.secondary);
     else
         notes << tile.shortProduct;
-    notes << tile.role;
-    if (tile.isLeader)
-        notes << Tile::tr("presumed leader");
     notes.removeAll(QString());
 
     QRect middle = layout.sparkline.translated(rect.topLeft()).adjusted(0, 0, 0, (1 - lines) * m_metrics.caption);
@@ -275,7 +275,7 @@ void TilePainter::paintTileTexts(QPainter &painter, const QRect &rect, const Til
         middle.setTop(middle.top() + m_metrics.caption);
     }
     if (middle.height() > m_metrics.unit)
-        sparkline(painter, middle, tile);
+        sparkline(painter, middle, layout.sparkline.height(), tile, scale);
 }
 
 void TilePainter::paintColumns(QPainter &painter, const QRect &rect) const
@@ -295,8 +295,8 @@ void TilePainter::paintColumns(QPainter &painter, const QRect &rect) const
     heading(layout.corner, Qt::AlignRight, Tile::tr("Note"));
 }
 
-void TilePainter::paintRowTexts(QPainter &painter, const QRect &rect, const TileLayout &layout,
-                                const TileContent &tile) const
+void TilePainter::paintRowTexts(QPainter &painter, const QRect &rect, const TileLayout &layout, const TileContent &tile,
+                                const TrendScale &scale) const
 {
     const QColor ink = isGreyed(tile) ? m_colours.secondary : m_colours.text;
     // Old values, and the last known ones of a target that is gone, are dimmed.
@@ -325,7 +325,7 @@ void TilePainter::paintRowTexts(QPainter &painter, const QRect &rect, const Tile
     text(painter, m_body, at(layout.product), Qt::AlignLeft, isWhole ? tile.product : tile.shortProduct,
          m_colours.secondary, Qt::ElideMiddle);
     text(painter, m_caption, cornerRect, Qt::AlignRight, corner, m_colours.secondary);
-    sparkline(painter, at(layout.sparkline), tile);
+    sparkline(painter, at(layout.sparkline), layout.sparkline.height(), tile, scale);
     text(painter, m_body, at(layout.latency), Qt::AlignRight, tile.latency, figures);
     text(painter, m_body, at(layout.load), Qt::AlignRight, tile.load, figures);
     if (tile.moreReasons > 0) {

@@ -26,6 +26,7 @@ public:
         bool isCurrent = false;
         bool isHovered = false;
         bool hasFocus = false; ///< whether the board has the focus, and so marks the current tile
+        TrendScale scale = {};
     };
 
     /// Prepares fonts and measurements for a density with the current theme. `scale` enlarges everything.
@@ -56,11 +57,14 @@ private:
               const QColor &colour, Qt::TextElideMode elide = Qt::ElideRight) const;
     void paintSurface(QPainter &painter, const QRect &rect, const TileContent &tile, const Look &look) const;
     void paintChipTexts(QPainter &painter, QRect line, const TileContent &tile) const;
-    void paintTileTexts(QPainter &painter, const QRect &rect, const TileLayout &layout, const TileContent &tile) const;
+    void paintTileTexts(QPainter &painter, const QRect &rect, const TileLayout &layout, const TileContent &tile,
+                        const TrendScale &scale) const;
     /// Returns the number of lines that it took, upwards from `line`.
     int paintFoot(QPainter &painter, const QRect &line, const TileContent &tile, QStringList &notes) const;
-    void paintRowTexts(QPainter &painter, const QRect &rect, const TileLayout &layout, const TileContent &tile) const;
-    void sparkline(QPainter &painter, const QRect &rect, const TileContent &tile) const;
+    void paintRowTexts(QPainter &painter, const QRect &rect, const TileLayout &layout, const TileContent &tile,
+                       const TrendScale &scale) const;
+    /// The top of the scale is `height` above the bottom of `rect`, unless the line would then leave it.
+    void sparkline(QPainter &painter, const QRect &rect, int height, const TileContent &tile, TrendScale scale) const;
     int chip(QPainter &painter, int x, const QRect &line, const QString &text, const QColor &fill,
              const QColor &ink) const;
 

@@ -38,10 +38,19 @@ void StepsView::setFinding(ClusterKey cluster, const std::optional<Finding> &fin
 void StepsView::setStory(ClusterKey cluster, const ProblemStory &story, const QDateTime &since)
 {
     ProblemSheet sheet;
-    sheet.addStory(story, 2, story.changes.empty() ? QDate() : m_clusters.state(cluster)->utc.toLocalTime().date());
-    m_found->setLines(sheet.evidence);
+    ProblemStory unsaid = story;
+    unsaid.quotes = story.furtherQuotes();
+    sheet.addStory(unsaid, 2, story.changes.empty() ? QDate() : m_clusters.state(cluster)->utc.toLocalTime().date());
+    CardLines above = sheet.evidence;
+    for (const CardLines *part : {&sheet.quotes, &sheet.changes})
+        above.insert(above.end(), part->begin(), part->end());
+    if (above.size() > sheet.evidence.size() && !sheet.steps.empty())
+        above.push_back({CardLine::Kind::Section, tr("What to do")});
+    if (!sheet.rest.empty() && sheet.rest.front().kind == CardLine::Kind::Check)
+        sheet.rest.insert(sheet.rest.begin(), {CardLine::Kind::Section, tr("Also checked")});
+    m_found->setLines(above);
     m_list->setSteps(cluster, sheet.steps, since);
-    m_background->setLines(sheet.background);
+    m_background->setLines(sheet.rest);
 }
 
 } // namespace rollcall

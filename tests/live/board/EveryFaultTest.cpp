@@ -1,13 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ProblemWording.h"
+#include "health/parts/PartKind.h"
 #include "live/faults/CheckedFault.h"
 #include "live/faults/WatchedFault.h"
 #include "support/ClippedText.h"
 #include "support/PrintTo.h"
 #include "support/WholeWindow.h"
+#include "ui/models/PartGroup.h"
 #include "ui/models/Words.h"
 #include "ui/pages/BoardPage.h"
+#include <QAbstractButton>
 #include <QApplication>
 #include <QLabel>
 #include <QSettings>
@@ -71,7 +74,18 @@ TEST_P(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
         for (const QString &clause : story.sentence.chopped(1).section(u':', 0, 0).split(u"; "_s))
             EXPECT_TRUE(said.contains(clause, Qt::CaseInsensitive)) << qPrintable(said);
         EXPECT_FALSE(why.contains(story.headline + u"."_s) || why.contains(story.headline + u":"_s)) << qPrintable(why);
-        EXPECT_NE(textInSight(card, u"boardEvidence"_s), "");
+        EXPECT_NE(textInSight(card, u"boardEvidence"_s) + textInSight(card, u"boardQuotes"_s), "");
+        EXPECT_FALSE(card.findChild<QWidget *>(u"boardChecks"_s)->isVisible());
+        if (name == "config-mismatch" || name == "version-mismatch")
+            EXPECT_THAT(card.findChild<QAbstractButton *>(u"doThisNow.primary"_s)->text().toStdString(),
+                        testing::MatchesRegex("(Repair|Bring) node.*"));
+        const Problem problem = diagnosisOf(*state)->problems.at(0);
+        for (const PartGroup &group : PartGroup::of(*state)) {
+            const PartKind *type = group.parts.front().type;
+            if ((type == problem.part && problem.blamed.empty() && !type->isEach) ||
+                (type->id == u"plugin" && name == "goroutine-leak"))
+                EXPECT_GE(group.state, State::Warning) << qPrintable(group.label);
+        }
         EXPECT_THAT(textInSight(card, u"step1"_s), testing::HasSubstr(story.advice.at(0).text.toStdString()));
         EXPECT_EQ(clippedTexts(card).join(u'\n'), QString());
     }

@@ -19,6 +19,7 @@
 #include <QApplication>
 #include <QKeyEvent>
 #include <QProcess>
+#include <QScrollBar>
 #include <QSettings>
 #include <QTableView>
 #include <gmock/gmock.h>
@@ -53,7 +54,15 @@ protected:
             throw std::runtime_error(name);
         return *found;
     }
-    QTableView &table() { return child<QTableView>("boardUsers"); }
+    /// Opens it if it was never shown.
+    QTableView &table()
+    {
+        if (!window->findChild<QTableView *>(u"boardUsers"_s)) {
+            child<QAbstractButton>("boardUsersCard.details").click();
+            child<QAbstractButton>("boardUsersCard.details").click();
+        }
+        return child<QTableView>("boardUsers");
+    }
     UsersModel &users() { return *qobject_cast<UsersModel *>(table().model()); }
     int rowOf(const char *id) { return users().rowOf(figures::OfActivity + QLatin1StringView(id)); }
     std::string spoken(const char *id, int column)
@@ -104,7 +113,10 @@ TEST_F(UsersTest, ARealSlowUploadShowsAtItsMomentAndLeadsToItsCharts)
     EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs.");
     EXPECT_TRUE(waitFor([&] { return !users().course(rowOf("read")).isEmpty(); }));
     EXPECT_LT(users().course(rowOf("read")).value(0).value(0).x(), 0.7) << "a few minutes fill the width";
-    EXPECT_TRUE(waitFor([&] { return child<QAbstractButton>("boardTrend.chart").text() == u"Mean time"; }));
+    EXPECT_FALSE(table().isRowHidden(rowOf("upload")));
+    EXPECT_TRUE(table().isRowHidden(rowOf("read")));
+    EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
+    EXPECT_EQ(child<QWidget>("boardTrend").accessibleName(), u"Goroutines"_s);
 
     enter("upload");
     const auto &charts = child<TrendsPage>("trends").charts();
@@ -119,7 +131,7 @@ TEST_F(UsersTest, ARealSlowUploadShowsAtItsMomentAndLeadsToItsCharts)
     EXPECT_TRUE(users().course(rowOf("read")).isEmpty());
 }
 
-TEST_F(UsersTest, UsersComeFirstUnlessThereIsALeakOrTheUserChose)
+TEST_F(UsersTest, UsersAreOneLineUntilTheUserAsksOrThereIsRoom)
 {
     WatchedDemo watched(3, false);
     watched.runUntil(50s, [] { return false; });
@@ -130,33 +142,40 @@ TEST_F(UsersTest, UsersComeFirstUnlessThereIsALeakOrTheUserChose)
         return table().isVisible();
     };
     open(fixtures);
+    EXPECT_FALSE(showsUsers(watched.snapshot()));
+    EXPECT_THAT(speech::textIn(child<QWidget>("boardUsersCard")).toStdString(), ContainsRegex("Working: Log in, Read"));
+    EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
+    window->resize(1920, 1080);
+    settle();
+    EXPECT_TRUE(table().isVisible() && child<QWidget>("boardTrend").isVisible());
+    window->resize(1280, 800);
+    settle();
+    child<QAbstractButton>("boardUsersCard.details").click();
     ASSERT_TRUE(showsUsers(watched.snapshot()));
     settle();
+    EXPECT_EQ(table().verticalScrollBar()->maximum(), 0) << "no row is cut";
     EXPECT_THAT(spoken("live", UsersModel::Course), ContainsRegex("[0-9] connection"));
     EXPECT_THAT(Headline::of(window->timeline(), key).facts.last().toStdString(),
                 ContainsRegex("[0-9] requests a second"));
-    EXPECT_THAT(child<BoardPage>("board").model().tile(2)->accessible.toStdString(), ContainsRegex("[0-9] % CPU"));
     EXPECT_EQ(std::ranges::count(simulatedRates(*watched.snapshot()), SeriesKey{u"activity:post"_s, figures::Succeeded},
                                  &Sample::key),
               240);
     EXPECT_TRUE(activityFigures(*watched.snapshot(), watched.snapshot()->utc).empty()) << "once in each interval";
 
-    bool wantsEditor = false;
-    QObject::connect(&child<BoardPage>("board"), &Page::editWanted, [&wantsEditor] { wantsEditor = true; });
-    EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs. Allow reading them");
-    enter("mail");
-    EXPECT_TRUE(wantsEditor);
+    EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs.") << "nothing keeps them from being read";
 
-    const ClusterStatePtr leak = fixtures.fixture(key).goroutineLeak(2).state();
-    EXPECT_FALSE(showsUsers(leak));
-    EXPECT_TRUE(showsUsers(watched.snapshot()));
-    child<QAbstractButton>("boardTrend.chart").click();
-    EXPECT_FALSE(showsUsers(watched.snapshot()));
-    EXPECT_FALSE(showsUsers(leak));
-    child<QAbstractButton>("boardTrend.users").click();
-    EXPECT_TRUE(showsUsers(leak));
+    EXPECT_TRUE(showsUsers(fixtures.fixture(key).goroutineLeak(2).state()));
     EXPECT_EQ(spoken("post", UsersModel::Course), "No figures");
-    EXPECT_THAT(speech::textIn(child<QWidget>("boardTrend")).toStdString(), ContainsRegex("metrics"));
+    EXPECT_THAT(speech::textIn(child<QWidget>("boardUsersCard")).toStdString(), ContainsRegex("metrics"));
+
+    fixtures.fixture(key).target(0).facts.log.status = LogFact::Status::NoAccess;
+    showsUsers(fixtures.fixture(key).state());
+    EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs. Allow reading them");
+    Link link;
+    const QObject context;
+    QObject::connect(&child<BoardPage>("board"), &Page::wanted, &context, [&link](const Link &to) { link = to; });
+    enter("mail");
+    EXPECT_EQ(link.page + u' ' + link.search, u"setup hosts"_s);
 }
 
 TEST_F(UsersTest, ASmallSiteShowsWhatWorkedLastAndWhereItWasSeen)

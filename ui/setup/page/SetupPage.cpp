@@ -163,6 +163,14 @@ void SetupPage::focusNext()
     target->setFocus(Qt::TabFocusReason);
 }
 
+void SetupPage::reveal(const Link &link)
+{
+    for (SetupRowView *view : m_rows) {
+        if (isEditable() && !view->isHidden() && view != m_open && view->row().id() == link.search)
+            open(*view, false);
+    }
+}
+
 void SetupPage::tick()
 {
     if (!m_area)

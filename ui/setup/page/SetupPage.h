@@ -33,6 +33,8 @@ public:
     QStringList declined(ClusterKey cluster) const override;
     void showCluster(ClusterKey cluster) override;
     void entered() override;
+    /// Link::search is the id of a row.
+    void reveal(const Link &link) override;
     void tick() override;
     bool takeEscape() override;
 
