@@ -14,7 +14,8 @@ target_link_libraries(rollcall_ui PUBLIC rollcall_models rollcall_setup Qt6::Wid
 rollcall_precompile(rollcall_ui ${CMAKE_SOURCE_DIR}/installer/cmake/pch_ui.h)
 set_target_properties(rollcall_ui PROPERTIES LINKER_LANGUAGE CXX)
 
-file(GLOB help_pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/help/*.md ${CMAKE_SOURCE_DIR}/resources/pictures/*.png)
+file(GLOB help_pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/help/*.md ${CMAKE_SOURCE_DIR}/resources/help/*.json
+     ${CMAKE_SOURCE_DIR}/resources/pictures/*.png)
 qt_add_resources(rollcall_ui help PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${help_pages})
 
 # Translations, available as :/i18n/rollcall_LANGUAGE.qm. translations/update adds new texts to the .ts files.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/PlainManual.h"
 
+#include "base/ManualPlace.h"
 #include "commands/CommandTable.h"
 #include "commands/PlainReport.h"
 
@@ -76,6 +77,26 @@ QString proseLines(const QString &line)
                            : wrapped(words, QString(lead.size(), u' '), PageWidth).replace(0, lead.size(), lead);
 }
 
+/// From the place's heading to the next one that is not below it, followed by a link to the whole page.
+QString manualSection(const QString &markdown, const ManualPlace &place)
+{
+    static const QRegularExpression heading(u"^(##+) (.+)$"_s, QRegularExpression::MultilineOption);
+    qsizetype from = 0;
+    qsizetype to = markdown.size();
+    qsizetype level = 0;
+    for (const QRegularExpressionMatch &match : heading.globalMatch(markdown)) {
+        if (match.capturedLength(1) <= level) {
+            to = match.capturedStart();
+            break;
+        }
+        if (ManualPlace::anchorOf(match.captured(2)) == place.anchor) {
+            from = match.capturedStart();
+            level = match.capturedLength(1);
+        }
+    }
+    return u"%1\nThis is part of [a longer page](%2)."_s.arg(markdown.mid(from, to - from), place.file);
+}
+
 } // namespace
 
 QStringList manualTopics()
@@ -87,8 +108,12 @@ QStringList manualTopics()
 
 QString manualPage(const QString &topic)
 {
-    QFile page(u":/help/"_s + topic + (topic.endsWith(u".md") ? QString() : u".md"_s));
-    return page.open(QFile::ReadOnly) ? plainManual(QString::fromUtf8(page.readAll())) : QString();
+    const ManualPlace place = ManualPlace::of(topic);
+    QFile page(u":/help/"_s + place.file);
+    if (!page.open(QFile::ReadOnly))
+        return {};
+    const QString markdown = QString::fromUtf8(page.readAll());
+    return plainManual(place.anchor.isEmpty() ? markdown : manualSection(markdown, place));
 }
 
 QString plainManual(const QString &markdown)

@@ -6,6 +6,7 @@
 #include "support/WholeWindow.h"
 #include "ui/help/HelpWindow.h"
 
+#include <QMap>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -19,7 +20,7 @@ using namespace Qt::StringLiterals;
 class HelpTest : public WindowTest
 {
 protected:
-    /// The file that F1 shows; empty if it shows nothing.
+    /// The file and any anchor that F1 shows; empty if it shows nothing.
     QString helpOf(QWidget &place)
     {
         place.activateWindow();
@@ -27,7 +28,7 @@ protected:
         press(Qt::Key_F1);
         const std::unique_ptr<HelpWindow> help(place.findChild<HelpWindow *>());
         const auto *browser = help ? help->findChild<QTextBrowser *>() : nullptr;
-        return browser && !browser->document()->isEmpty() ? browser->source().fileName() : QString();
+        return browser && !browser->document()->isEmpty() ? browser->source().toString().section(u'/', -1) : QString();
     }
 };
 
@@ -37,13 +38,16 @@ TEST_F(HelpTest, F1OpensThePageForThePlace)
     WholeWindow whole(theme, settings, 2);
     whole.run(std::chrono::seconds(20));
     MainWindow &shown = whole.open();
+    const QMap<QString, QString> sections{{u"audit"_s, u"compare.md#check-for-high-availability"_s},
+                                          {u"gossip"_s, u"board.md#see-which-nodes-see-each-other"_s},
+                                          {u"node"_s, u"board.md#look-at-one-node"_s}};
     for (const Page *page : shown.shell().pages()) {
         shown.shell().go({page->id(), whole.key, {0}});
-        EXPECT_EQ(helpOf(shown), QString(page->id() + u".md"_s));
+        EXPECT_EQ(helpOf(shown), sections.value(page->id(), QString(page->id() + u".md"_s)));
     }
-    for (const auto &[action, page] :
-         {std::pair(u"new"_s, u"cluster-file-reference.md"_s), std::pair(u"maintenance"_s, u"incidents.md"_s),
-          std::pair(u"exportRecordingOf"_s, u"recordings.md"_s)}) {
+    for (const auto &[action, page] : {std::pair(u"new"_s, u"cluster-file-reference.md"_s),
+                                       std::pair(u"maintenance"_s, u"alerts.md#plan-maintenance"_s),
+                                       std::pair(u"exportRecordingOf"_s, u"bundle.md#record-and-replay"_s)}) {
         shown.findChild<QAction *>(action)->trigger();
         const std::unique_ptr<QDialog> dialog(shown.findChild<QDialog *>());
         ASSERT_TRUE(dialog);
@@ -68,6 +72,19 @@ TEST_F(HelpTest, SearchAndLinksLeadToTheText)
     browser->setSource(QUrl(u"settings.md#after-a-crash"_s));
     EXPECT_GT(browser->verticalScrollBar()->value(), 0);
     EXPECT_EQ(help.findChild<QTreeWidget *>()->currentItem()->data(0, Qt::UserRole), u"settings"_s);
+}
+
+TEST_F(HelpTest, ATopicThatIsASectionOpensAtItsHeading)
+{
+    showHelp(window(), u"rollback"_s);
+    settle();
+    auto &help = child<HelpWindow>("helpWindow");
+    const auto *browser = help.findChild<QTextBrowser *>();
+    EXPECT_EQ(help.findChild<QTreeWidget *>()->currentItem()->data(0, Qt::UserRole), u"guide"_s);
+    const QTextCursor heading = browser->document()->find(u"Roll back, abort or resume"_s);
+    ASSERT_FALSE(heading.isNull());
+    EXPECT_GT(browser->verticalScrollBar()->value(), 0);
+    EXPECT_TRUE(browser->viewport()->rect().contains(browser->cursorRect(heading).center()));
 }
 
 TEST_F(HelpTest, APictureFitsTheWidthAndHasOneCaption)

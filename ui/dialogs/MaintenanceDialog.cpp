@@ -40,7 +40,7 @@ MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &node
     const QDateTime now = history.utc();
     setObjectName(u"maintenance"_s);
     setWindowTitle(tr("Maintenance Windows"));
-    offerHelp(*this, u"incidents"_s);
+    offerHelp(*this, u"maintenance"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     QVBoxLayout *layout = newDialogColumn(theme, this);
     auto *planned = new Card(theme, tr("Maintenance windows"), this);

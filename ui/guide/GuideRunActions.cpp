@@ -60,7 +60,7 @@ void GuidePage::runStep(const QString &action)
         .typed = {},
         .sections = consentDetails(offer),
         .refuse = tr("Cancel"),
-        .help = offer.needsSsh() ? u"ssh"_s : u"kubernetes"_s};
+        .help = offer.needsSsh() ? u"run-a-step"_s : u"kubernetes"_s};
     if (const auto file = m_clusters.state(m_cluster)->file;
         file->environment == ClusterFile::Environment::Production) {
         question.typed = step.nodes.size() == 1 ? step.nodes.first() : file->name;
@@ -75,16 +75,16 @@ void GuidePage::runStep(const QString &action)
 void GuidePage::stopRun(bool isAbandoned)
 {
     const CommandRun *run = session()->state().openRun();
-    const Prompts::Confirmation question{.title = isAbandoned ? tr("Stop waiting") : tr("Stop the command"),
-                                         .text = isAbandoned
-                                                     ? tr("The command may still be running, and its result will not "
-                                                          "be recorded. Check the host before you run it again.")
-                                                     : tr("This kills the command, with sudo if necessary, and skips "
-                                                          "those after it. Its work may be left half done."),
-                                         .confirm = tr("&Stop"),
-                                         .typed = {},
-                                         .refuse = tr("Keep Waiting"),
-                                         .help = run && run->login == RemoteCommand::Here ? u"kubernetes"_s : u"ssh"_s};
+    const Prompts::Confirmation question{
+        .title = isAbandoned ? tr("Stop waiting") : tr("Stop the command"),
+        .text = isAbandoned ? tr("The command may still be running, and its result will not "
+                                 "be recorded. Check the host before you run it again.")
+                            : tr("This kills the command, with sudo if necessary, and skips "
+                                 "those after it. Its work may be left half done."),
+        .confirm = tr("&Stop"),
+        .typed = {},
+        .refuse = tr("Keep Waiting"),
+        .help = run && run->login == RemoteCommand::Here ? u"kubernetes"_s : u"run-a-step"_s};
     m_prompts.confirm(this, question,
                       [running = QPointer(session()), runs = session()->state().runs.size(), isAbandoned] {
                           if (running && isAbandoned && running->state().runs.size() == runs)

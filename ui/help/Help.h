@@ -19,7 +19,8 @@ struct HelpEntry
 std::vector<HelpEntry> helpContents();
 /// Markdown; empty if there is no such page.
 QString helpMarkdown(const QString &topic);
-/// Opens `resources/help/TOPIC.md` in a window that belongs to `owner`, so that it can be used beside a modal dialog.
+/// Opens a page or section of the manual in a window that belongs to `owner`, so that it can be used beside a modal
+/// dialog.
 void showHelp(QWidget &owner, const QString &topic);
 /// Makes F1 open that page while `dialog` is active.
 void offerHelp(QWidget &dialog, const QString &topic);

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/help/HelpBrowser.h"
 
+#include "base/ManualPlace.h"
 #include "ui/theme/Theme.h"
 
 #include <QPainter>
-#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextTable>
@@ -15,12 +15,6 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString anchorOf(const QString &heading)
-{
-    static const QRegularExpression Punctuation(uR"([^\w\- ])"_s);
-    return heading.toLower().remove(Punctuation).replace(u' ', u'-');
-}
 
 /// Invalid unless the block is a picture.
 QTextImageFormat pictureOf(const QTextBlock &block)
@@ -73,7 +67,7 @@ void typesetLetters(const QTextBlock &block, const Theme &theme)
             format.clearProperty(QTextFormat::FontSizeAdjustment);
             format.setFont(theme.font(level == 1 ? Display : level == 2 ? Heading : Title, true));
             format.setAnchor(true);
-            format.setAnchorNames({anchorOf(block.text())});
+            format.setAnchorNames({ManualPlace::anchorOf(block.text())});
         }
         QTextCursor cursor(block);
         cursor.setPosition(block.position() + range.start);
@@ -101,7 +95,11 @@ HelpBrowser::HelpBrowser(const Theme &theme, QWidget *parent) : QTextBrowser(par
 
 void HelpBrowser::setTopic(const QString &topic)
 {
-    setSource(QUrl(u"qrc:/help/%1.md"_s.arg(topic)));
+    const ManualPlace place = ManualPlace::of(topic);
+    QUrl url(u"qrc:/help/%1"_s.arg(place.file));
+    if (!place.anchor.isEmpty())
+        url.setFragment(place.anchor);
+    setSource(url);
 }
 
 QVariant HelpBrowser::loadResource(int type, const QUrl &name)

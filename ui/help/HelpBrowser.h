@@ -17,6 +17,7 @@ public:
 
     /// A page's file name without `.md`.
     const QString &topic() const { return m_topic; }
+    /// Also takes a topic that is only a section; see ManualPlace.
     void setTopic(const QString &topic);
 
     QVariant loadResource(int type, const QUrl &name) override;

@@ -21,7 +21,7 @@ class HelpWindow final : public QDialog
 public:
     HelpWindow(const Theme &theme, QWidget *parent);
 
-    /// `topic`: a page's file name without `.md`.
+    /// `topic`: a page or a section; see ManualPlace.
     void showTopic(const QString &topic);
 
 private:

@@ -7,7 +7,7 @@
 #include <array>
 #include <optional>
 
-// Whether figures are clearly worse than others. resources/help/rules.md states the limits.
+// Whether figures are clearly worse than others. tests/README.md states the limits.
 namespace rollcall::soak {
 
 /// Worst last.

@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// What holds a guided change, as the evidence of `upgrade.held`. resources/help/soak.md has its keys.
+/// What holds a guided change, as the evidence of `upgrade.held`. resources/help/findings.md has its keys.
 struct Regression
 {
     static std::vector<TargetId> nodesOf(const QJsonObject &evidence, const ClusterFile &file);

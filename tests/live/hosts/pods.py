@@ -21,7 +21,7 @@ from live.hosts.machines import NEW, OLD
 from live.hosts.window import Window
 from support.desktop import wait_for
 
-HELP = Path(__file__).parents[3] / 'resources/help/kubernetes.md'
+HELP = Path(__file__).parents[3] / 'resources/help/add-cluster.md'
 LONG_AGO = '2020-01-01T00:00:00Z'
 
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Upgrades of three nodes under seeded traffic. resources/help/tried.md describes it.
+// Upgrades of three nodes under seeded traffic. tests/README.md describes it.
 #include "guide/soak/Trial.h"
 
 #include <QJsonDocument>
