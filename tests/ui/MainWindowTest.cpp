@@ -156,6 +156,7 @@ TEST_F(MainWindowTest, QuestionMarkListsTheKeys)
     EXPECT_TRUE(texts.contains(u"F5"_s));
     EXPECT_TRUE(texts.contains(u"Probe Now"_s));
     EXPECT_TRUE(texts.contains(u"Ctrl+K"_s));
+    EXPECT_TRUE(texts.contains(u"Incidents: acknowledge"_s));
 }
 
 TEST_F(MainWindowTest, WithLargeTextTheKeysAreNoLargerThanTheWindow)

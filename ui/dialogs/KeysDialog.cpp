@@ -49,7 +49,8 @@ KeysDialog::KeysDialog(const Theme &theme, const QList<QAction *> &actions, QWid
          << std::pair(tr("+, Backspace"), tr("Trends: zoom in, zoom back"))
          << std::pair(tr("P, N"), tr("Trends: previous or next event"))
          << std::pair(tr("1 … 9, Alt+1 … 9"), tr("Trends: show or hide a node, show it alone"))
-         << std::pair(tr("Menu"), tr("Trends: open the chart's menu"));
+         << std::pair(tr("Menu"), tr("Trends: open the chart's menu"))
+         << std::pair(QStringLiteral("A"), tr("Incidents: acknowledge"));
     QList<std::pair<QLabel *, QLabel *>> lines;
     for (const auto &[keys, meaning] : rows) {
         lines << std::pair(new QLabel(keys, sheet), new QLabel(meaning, sheet));
