@@ -173,7 +173,7 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
 OptionRows GuideCommand::options()
 {
     return clusterOptions({
-        {"to"_L1, "VERSION"_L1, "the version to upgrade to, such as 11.7.13"_L1},
+        {"to"_L1, "VERSION"_L1, "the version to upgrade to, such as 11.7.9"_L1},
         {"command"_L1, "TEXT"_L1, "with maintain: your own command, to run on each node"_L1},
         {"reboot"_L1, {}, "with maintain: reboot each node"_L1},
         {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
