@@ -66,8 +66,9 @@ Result<void> CheckCommand::start()
     connect(&m_engine->watch(), &Watch::finished, this, &CheckCommand::finish);
     for (Inspector *inspector : m_engine->watch().findChildren<Inspector *>())
         connect(&m_engine->watch(), &Watch::answered, inspector, &Inspector::lookAhead);
-    m_question = TrustQuestion::ask(m_engine->awaited(m_wish.readsLogs), m_engine->agreements(), m_invocation,
-                                    m_terminal, [this](bool) { begin(); });
+    if (!m_wish.isSilent)
+        m_question = TrustQuestion::ask(m_engine->awaited(m_wish.readsLogs), m_engine->agreements(), m_invocation,
+                                        m_terminal, [this](bool) { begin(); });
     if (!m_question)
         begin();
     return {};
@@ -150,15 +151,22 @@ void CheckCommand::finish()
     if (!m_wish.readsLogs && (outcomeOf(*state) != outcomeOf(*m_round) ||
                               (state->state == State::Unknown) != (m_round->state == State::Unknown)))
         state = m_round;
+    m_result = state;
+    if (!m_wish.isSilent)
+        print(*state);
+    Q_EMIT finished(exitStatus(state->state));
+}
+
+void CheckCommand::print(const ClusterState &state)
+{
     if (!m_invocation.isQuiet) {
         for (const QString &problem : m_engine->problems())
             complain(m_terminal.errors, problem);
     }
     if (m_invocation.isJson)
-        m_terminal.out.write(QJsonDocument(toReport(*state)).toJson(QJsonDocument::Indented));
+        m_terminal.out.write(QJsonDocument(toReport(state)).toJson(QJsonDocument::Indented));
     else if (!m_invocation.isQuiet)
-        m_terminal.out.write(plainReport(*state, m_terminal.out));
-    Q_EMIT finished(exitStatus(state->state));
+        m_terminal.out.write(plainReport(state, m_terminal.out));
 }
 
 } // namespace rollcall

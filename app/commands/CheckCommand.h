@@ -11,6 +11,7 @@ namespace rollcall {
 struct CheckWish
 {
     bool readsLogs = false;
+    bool isSilent = false; ///< it neither asks nor prints; see CheckCommand::result()
 };
 
 /// `rollcall check`: runs one round, then prints the verdict. The exit status is the cluster's state.
@@ -27,6 +28,8 @@ public:
 
     Result<void> start() override;
     void interrupt() override;
+    /// What it found; null until it has finished.
+    const ClusterStatePtr &result() const { return m_result; }
 
 private:
     void begin();
@@ -35,6 +38,7 @@ private:
     /// Reads on while the access log leaves a doubt, and inspects what it has shown after the round. False: it is done.
     bool followAccessLog();
     void finish();
+    void print(const ClusterState &state);
 
     Invocation m_invocation;
     Wish m_wish;
@@ -44,6 +48,7 @@ private:
     TimePoint m_deadline;
     std::unique_ptr<Timer> m_nextReading;
     ClusterStatePtr m_round; ///< as the round left it; null until then
+    ClusterStatePtr m_result;
     int m_pendingInspectors = 0;
     bool m_isFinished = false;
 };

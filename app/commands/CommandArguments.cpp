@@ -4,6 +4,7 @@
 
 #include "audit/Version.h"
 #include "base/NearestWord.h"
+#include "base/PlainText.h"
 #include "base/TypedText.h"
 #include "commands/SourceKind.h"
 #include "demo/DemoCluster.h"
@@ -33,6 +34,11 @@ QStringList savedClusterNames()
     for (const QFileInfo &file : savedClusters().entryInfoList({u"*.json"_s}, QDir::Files))
         names.append(file.completeBaseName());
     return names;
+}
+
+QString savedClusterFile(const QString &name)
+{
+    return savedClusters().filePath(name + u".json"_s);
 }
 
 OptionRows builtInOptions()
@@ -121,6 +127,9 @@ Result<void> CommandArguments::readCluster(const QStringList &files)
 {
     if (Result<void> builtIn = readBuiltIn(m_invocation.isDemo); !builtIn)
         return builtIn;
+    if (const QStringList saved = savedClusterNames(); files.isEmpty() && !m_invocation.isDemo && !saved.isEmpty())
+        return usageError(u"%1 takes one cluster file, --demo, or one of the saved clusters: %2"_s.arg(
+            m_invocation.command, plainText(saved.join(u", "), 1000)));
     if (files.size() != (m_invocation.isDemo ? 0 : 1) || files.contains(QString()))
         return usageError(m_invocation.command + u" takes one cluster file, or --demo"_s);
     m_invocation.file = resolved(files, SavedNames::AfterFiles).value(0);
@@ -138,7 +147,7 @@ QStringList CommandArguments::resolved(QStringList paths, SavedNames names)
             continue;
         const QString name = saved.contains(path) || isBareAddress(path) ? path : ClusterSaver::fileNameOf(path);
         if (saved.contains(name))
-            path = savedClusters().filePath(name + u".json"_s);
+            path = savedClusterFile(name);
         else if (paths.size() == 1 && !isBareAddress(path))
             m_savedNameHint = didYouMean(path, saved);
     }

@@ -29,6 +29,7 @@ std::optional<qint64> parseSize(const QString &text);
 /// Whether an argument may name a saved cluster, and what of the same name comes first.
 enum class SavedNames { No, AfterFiles, AfterFolders };
 QStringList savedClusterNames();
+QString savedClusterFile(const QString &name);
 
 /// The arguments of one command. What several commands share is read into the invocation.
 class CommandArguments

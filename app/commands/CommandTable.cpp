@@ -21,6 +21,7 @@
 #include "commands/ReplayCommand.h"
 #include "commands/ReportCommand.h"
 #include "commands/ShareCommand.h"
+#include "commands/StatusCommand.h"
 #include "commands/TrialCommand.h"
 #include "commands/TrustCommand.h"
 #include "commands/WatchCommand.h"
@@ -44,6 +45,15 @@ constexpr std::array Commands{
                    "Exit status: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_L1,
                .examples = {{{"Check a cluster"_L1, "check production.json"_L1},
                              {"Also look for causes in the logs"_L1, "check production.json --logs"_L1}}}},
+    CommandRow{.name = "status"_L1,
+               .read = StatusCommand::readArguments,
+               .usage = "status"_L1,
+               .summary = "Check all saved clusters and print a line for each"_L1,
+               .details = "The worst comes first. A cluster whose file cannot be read is unknown.\n"
+                          "For the details of one, run rollcall check NAME.\n\n"
+                          "Exit status, from the worst: 0 ok, 1 warning, 2 critical, 3 unknown or none is saved.\n"_L1,
+               .examples = {{{"See how all clusters are doing"_L1, "status"_L1},
+                             {"Print their reports as JSON"_L1, "status --json"_L1}}}},
     CommandRow{
         .name = "watch"_L1,
         .options = WatchCommand::options,
@@ -127,8 +137,8 @@ constexpr std::array Commands{
         .details =
             "By default, this prints the plan and changes nothing. --resume, rollback and abort imply --follow.\n\n"
             "Procedures:\n"
-            "  upgrade                 upgrade without downtime; needs --to\n"
-            "  upgrade-with-downtime   stop all nodes and upgrade them; needs --to\n"
+            "  upgrade                 upgrade without downtime; without --to, it suggests a version\n"
+            "  upgrade-with-downtime   the same with all nodes stopped\n"
             "  config-change KEY...    change these settings\n"
             "  config-repair NAME      give this node the configuration of its peers\n"
             "  add-node NAME=URL       add a node\n"
@@ -213,10 +223,11 @@ constexpr std::array Commands{
                .options = HistoryCommand::options,
                .read = HistoryCommand::readArguments,
                .usage = "history FILE"_L1,
-               .summary = "Print the kept history for another machine's window"_L1,
+               .summary = "List the kept incidents, or send the history to another machine"_L1,
                .details =
-                   "The window runs this on its recorder, over ssh. FILE is a cluster file, or the name of a saved\n"
-                   "cluster. The output has the incidents of the range, and the figures of its last day at most.\n\n"
+                   "FILE is a cluster file, or the name of a saved cluster. On a terminal, this lists the incidents.\n"
+                   "In a pipe or with --json, it prints what the window fetches from its recorder: the incidents of\n"
+                   "the range, and the figures of its last day at most.\n\n"
                    "Exit status: 0 printed, 3 no history is kept or it cannot be read.\n"_L1,
                .examples = {{{"See whether a history is kept"_L1, "history production.json"_L1},
                              {"Start at a given time"_L1, "history production.json --from 2025-11-20T18:00:00Z"_L1}}}},

@@ -90,10 +90,34 @@ Result<void> readChange(const CommandArguments &arguments, GuideWish &wish)
     } else {
         wish.to = Version::parse(to);
     }
+    if (wish.kind().isUpgrade() && !arguments.isSet(u"to"_s) && wish.resume.isEmpty()) {
+        wish.follows = false; // it only suggests a version
+        return {};
+    }
     if (wish.kind().isUpgrade() ? !wish.to : arguments.isSet(u"to"_s) && wish.ownVersion.isEmpty())
-        return usageError(
-            u"--to takes the version to upgrade to, such as 10.11.2, and only applies to upgrades and maintain"_s);
+        return usageError(u"--to takes the version to upgrade to, with all three numbers, and only applies to upgrades "
+                          "and maintain"_s);
     return {};
+}
+
+/// The answer to an upgrade without `--to`. Never names a version below one that a node runs.
+QString versionAdvice(const ClusterState &state, const UpgradeData &data)
+{
+    const PlanInput input = fromCluster(state);
+    const std::optional<Version> running = runningVersion(input);
+    if (!running)
+        return u"no node reports its version, so none can be recommended"_s;
+    if (const std::optional<Version> highest = halfDoneVersion(input))
+        return u"only some nodes run %1; to bring the others there, add --to %1"_s.arg(highest->toString());
+    const std::vector<VersionOffer> offers = versionOffers(data, *running, input.today);
+    if (const auto best = std::ranges::find_if(offers, &VersionOffer::isRecommended); best != offers.end())
+        return u"this cluster runs %1; for the recommended version, add --to %2"_s.arg(running->toString(),
+                                                                                       best->release.latest.toString());
+    const auto next = std::ranges::find_if(
+        data.patches, [&running](const Version &each) { return *running < each && !running->isSameRelease(each); });
+    if (data.releases.empty() && next != data.patches.end())
+        return u"this cluster runs %1; for the next release, add --to %2"_s.arg(running->toString(), next->toString());
+    return u"this cluster runs %1, and Rollcall knows no later version that it recommends"_s.arg(running->toString());
 }
 
 /// What follows the cluster file: `PROCEDURE`, and what that is about.
@@ -173,7 +197,7 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
 OptionRows GuideCommand::options()
 {
     return clusterOptions({
-        {"to"_L1, "VERSION"_L1, "the version to upgrade to, such as 11.7.9"_L1},
+        {"to"_L1, "VERSION"_L1, "the version to upgrade to; without it, an upgrade only suggests one"_L1},
         {"command"_L1, "TEXT"_L1, "with maintain: your own command, to run on each node"_L1},
         {"reboot"_L1, {}, "with maintain: reboot each node"_L1},
         {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
@@ -364,6 +388,9 @@ void GuideCommand::fetchFromHosts()
     if (std::exchange(m_isRoundOver, true) || m_isFinished)
         return;
     m_watch->limit().stop();
+    if (m_wish.kind().isUpgrade() && !m_wish.to)
+        return fail(usageError(u"%1 needs --to: %2"_s.arg(
+            m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_rules->upgrades.value().data))));
     m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_watch->agreements()));
     m_fetch = std::make_unique<HostFetch>(*m_hosts, *m_watch->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this, &GuideCommand::finish, Qt::QueuedConnection);

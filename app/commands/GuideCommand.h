@@ -22,7 +22,7 @@ struct GuideWish
 {
     QString procedure;         ///< one of the contract; empty only with `resume`
     QStringList subjects;      ///< `config-change`: keys; `add-node`: `NAME=URL`; `remove-node`: a name
-    std::optional<Version> to; ///< of the upgrades, and there alone
+    std::optional<Version> to; ///< of the upgrades alone; absent there: one is only suggested
     std::optional<PlanInput::Strategy> strategy; ///< absent: as the settings need it
     QString ownVersion;                          ///< of `maintain`, as the nodes will report it
     QString command;

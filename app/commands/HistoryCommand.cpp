@@ -4,14 +4,41 @@
 
 #include "commands/CommandWatch.h"
 #include "commands/Output.h"
+#include "commands/ReportCommand.h"
 #include "commands/WindowHistory.h"
+#include "health/wording/Wording.h"
 #include "history/transfer/AnswerExcerpt.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "platform/BackgroundTask.h"
+#include "report/IncidentSource.h"
+
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
+
+static Result<QByteArray> readableHistory(const QString &folder, const QString &cluster,
+                                          const HistoryCommand::Wish &wish)
+{
+    const Result<IncidentSource> read = IncidentSource::ofHistory(folder, cluster);
+    if (!read)
+        return read.error();
+    const IncidentSource &source = read.value();
+    if (!source.end().isValid())
+        return Error{u"history.empty"_s, u"the cluster has not been seen from here yet"_s};
+    std::vector<IncidentCase> cases = source.cases();
+    std::erase_if(cases, [&wish](const IncidentCase &each) {
+        return each.begin().toMSecsSinceEpoch() > wish.to || each.end().toMSecsSinceEpoch() < wish.from;
+    });
+    QString text = u"The history of %1 reaches from %2 to %3.\n\n%4\n"_s.arg(
+        Wording::plain(cluster), source.begin().toUTC().toString(Qt::ISODate),
+        source.end().toUTC().toString(Qt::ISODate), listOfCases(cases, false));
+    if (!source.damage().isEmpty())
+        text += u"It is incomplete: %1\n"_s.arg(Wording::plain(source.damage(), 600));
+    text += u"rollcall report writes up an incident, or with --period the availability.\n"_s;
+    return text.toUtf8();
+}
 
 OptionRows HistoryCommand::options()
 {
@@ -44,9 +71,12 @@ Result<void> HistoryCommand::start()
     if (folder.isEmpty())
         return Error{u"history.empty"_s, u"no history is kept for %1; watch it with --keep"_s.arg(m_cluster)};
     m_reading = runInBackground<Result<QByteArray>>(
-        [folder, file, wish = m_wish, now = SystemClock().utc().toMSecsSinceEpoch()]() -> Result<QByteArray> {
+        [folder, file, wish = m_wish, isForPerson = m_isForPerson,
+         now = SystemClock().utc().toMSecsSinceEpoch()]() -> Result<QByteArray> {
             if (wish.wantsAnswers)
                 return AnswerExcerpt::print(folder, HistoryExcerpt::marksOf(file.value()), wish.from, wish.to);
+            if (isForPerson)
+                return readableHistory(folder, file.value().name, wish);
             const auto read = HistoryExcerpt::read(folder, file.value(), wish.from, wish.to, now);
             return read ? Result<QByteArray>(read.value().toLine()) : read.error();
         },

@@ -8,7 +8,8 @@
 
 namespace rollcall {
 
-/// `rollcall history`: prints a HistoryExcerpt or an AnswerExcerpt, for a window on another machine.
+/// `rollcall history`: prints a HistoryExcerpt or an AnswerExcerpt for a window on another machine, or the
+/// incidents for a person at a terminal.
 class HistoryCommand final : public Command
 {
     Q_OBJECT
@@ -23,7 +24,10 @@ public:
     static OptionRows options();
     static Result<CommandMaker> readArguments(CommandArguments &arguments);
     HistoryCommand(const Invocation &invocation, Wish wish, Terminal terminal)
-        : m_cluster(invocation.file), m_wish(wish), m_terminal(terminal)
+        : m_cluster(invocation.file),
+          m_wish(wish),
+          m_terminal(terminal),
+          m_isForPerson(terminal.out.isTerminal() && !invocation.isJson)
     {}
 
     Result<void> start() override;
@@ -33,6 +37,7 @@ private:
     QString m_cluster;
     Wish m_wish;
     Terminal m_terminal;
+    bool m_isForPerson;
     Job m_reading;
 };
 

@@ -94,6 +94,7 @@ OptionRows LogsCommand::options()
         {"level"_L1, "LEVEL"_L1, "the lowest level to show: debug, info, warn, error or fatal"_L1},
         {"grep"_L1, "REGEX"_L1, "show only entries that match"_L1},
         {"follow"_L1, {}, "keep printing new entries"_L1},
+        {"f"_L1, {}, "the same as --follow"_L1},
         {"patterns"_L1, {}, "group entries that differ only in ids and numbers"_L1},
     });
 }
@@ -106,7 +107,7 @@ Result<CommandMaker> LogsCommand::readArguments(CommandArguments &arguments)
                   arguments.values(u"node"_s),
                   LogLine::levelOf(arguments.value(u"level"_s).toUtf8()),
                   QRegularExpression(arguments.value(u"grep"_s)),
-                  arguments.isSet(u"follow"_s),
+                  arguments.isSet(u"follow"_s) || arguments.isSet(u"f"_s),
                   arguments.isSet(u"patterns"_s)};
     if (arguments.isSet(u"since"_s)) {
         const Result<Milliseconds> since = parseDuration(arguments.value(u"since"_s));

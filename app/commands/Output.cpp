@@ -14,8 +14,12 @@ using namespace Qt::StringLiterals;
 
 Output::Output(int descriptor, const Interrupt *interrupt) : m_descriptor(descriptor), m_interrupt(interrupt)
 {
-    m_hasColour = streams::isTerminal(descriptor) && qEnvironmentVariableIsEmpty("NO_COLOR") &&
-                  qgetenv("TERM") != QByteArrayView("dumb");
+    m_hasColour = isTerminal() && qEnvironmentVariableIsEmpty("NO_COLOR") && qgetenv("TERM") != QByteArrayView("dumb");
+}
+
+bool Output::isTerminal() const
+{
+    return streams::isTerminal(m_descriptor);
 }
 
 bool Output::write(const QByteArray &bytes)

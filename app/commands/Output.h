@@ -27,6 +27,7 @@ public:
     /// Why something was not written, as an errno; 0 if all was. Also 0 if the reader left after at least one whole
     /// write(): it had seen enough.
     int failure();
+    bool isTerminal() const;
     /// Whether this is a terminal with colour support; false with NO_COLOR or a dumb terminal.
     bool hasColour() const { return m_hasColour; }
     /// The text in the colour of the state, if colours are supported.

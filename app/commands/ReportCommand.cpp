@@ -37,28 +37,6 @@ Result<IncidentSource> incidentSourceAt(const QString &path)
     return IncidentSource::ofHistory(folder, file.value().name);
 }
 
-QString listOfCases(const IncidentSource &source, bool isJson)
-{
-    QJsonArray all;
-    QString text;
-    for (const IncidentCase &each : source.cases()) {
-        const QJsonObject json = caseJson(each);
-        all.append(json);
-        // An incident that turned out to be an effect leaves a gap in the numbers.
-        QStringList merged;
-        for (const Incident &effect : each.effects)
-            merged += QString::number(effect.id);
-        const QString rest = merged.isEmpty() ? QString() : u" (includes %1)"_s.arg(merged.join(u", "));
-        text += u"%1  %2  %3  %4\n"_s.arg(each.incident.id, 4)
-                    .arg(each.begin().toUTC().toString(Qt::ISODate))
-                    .arg(severityName(each.severity()), -8)
-                    .arg(QString(json[u"title"].toString() + rest));
-    }
-    if (isJson)
-        return QString::fromUtf8(QJsonDocument(QJsonObject{{u"schema"_s, 1}, {u"incidents"_s, all}}).toJson());
-    return all.isEmpty() ? u"No incidents.\n"_s : text;
-}
-
 /// An effect stands for its cause. The id of a problem, as `watch --json` prints it, counts too.
 bool isCaseCalled(const IncidentCase &of, const QString &id)
 {
@@ -111,7 +89,7 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
     if (wish.period.count() > 0)
         return reportPeriod(invocation, wish, source.value(), damage);
     if (!format)
-        return listOfCases(source.value(), invocation.isJson);
+        return listOfCases(source.value().cases(), invocation.isJson);
 
     const std::vector<IncidentCase> &cases = source.value().cases();
     const auto foundAt = [](const IncidentCase &each) {
@@ -144,6 +122,28 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
 }
 
 } // namespace
+
+QString listOfCases(const std::vector<IncidentCase> &cases, bool isJson)
+{
+    QJsonArray all;
+    QString text;
+    for (const IncidentCase &each : cases) {
+        const QJsonObject json = caseJson(each);
+        all.append(json);
+        // An incident that turned out to be an effect leaves a gap in the numbers.
+        QStringList merged;
+        for (const Incident &effect : each.effects)
+            merged += QString::number(effect.id);
+        const QString rest = merged.isEmpty() ? QString() : u" (includes %1)"_s.arg(merged.join(u", "));
+        text += u"%1  %2  %3  %4\n"_s.arg(each.incident.id, 4)
+                    .arg(each.begin().toUTC().toString(Qt::ISODate))
+                    .arg(severityName(each.severity()), -8)
+                    .arg(QString(json[u"title"].toString() + rest));
+    }
+    if (isJson)
+        return QString::fromUtf8(QJsonDocument(QJsonObject{{u"schema"_s, 1}, {u"incidents"_s, all}}).toJson());
+    return all.isEmpty() ? u"No incidents.\n"_s : text;
+}
 
 OptionRows ReportCommand::options()
 {

@@ -4,8 +4,14 @@
 
 #include "commands/Command.h"
 #include <QDate>
+#include <vector>
 
 namespace rollcall {
+
+struct IncidentCase;
+
+/// What `report --list` prints: a line for each.
+QString listOfCases(const std::vector<IncidentCase> &cases, bool isJson);
 
 /// `rollcall report`: writes up one incident of a recording or a stored history, lists them all, or sums up a period.
 class ReportCommand final : public Command

@@ -79,7 +79,7 @@ TEST(GuideLine, RefusesWhatDoesNotFit)
     EXPECT_THAT(refusal({}), HasSubstr("one cluster file"));
     EXPECT_THAT(refusal({u"a.json"_s}), HasSubstr("upgrade-with-downtime"));
     EXPECT_THAT(refusal({u"a.json"_s, u"upgarde"_s, u"--to=1.2.3"_s}), HasSubstr("then one of"));
-    for (const QStringList &to : {QStringList{}, {u"--to=10.12"_s}, {u"--to=latest"_s}})
+    for (const QStringList &to : {QStringList{u"--to="_s}, {u"--to=10.12"_s}, {u"--to=latest"_s}})
         EXPECT_THAT(refusal(QStringList{u"a.json"_s, u"upgrade"_s} + to), HasSubstr("--to takes the version"));
     EXPECT_THAT(refusal({u"a.json"_s, u"restart"_s, u"--to=1.2.3"_s}), HasSubstr("only applies to upgrades"));
     EXPECT_THAT(refusal({u"a.json"_s, u"upgrade"_s, u"--to=1.2.3"_s, u"--strategy=all"_s}), HasSubstr("--strategy"));
