@@ -14,7 +14,6 @@
 #include "logs/LogTime.h"
 #include "redaction/Redaction.h"
 
-#include <QJsonDocument>
 #include <QRegularExpression>
 #include <algorithm>
 #include <span>
@@ -37,21 +36,6 @@ QDateTime timeOf(const QJsonValue &value)
 QString textOf(const QJsonValue &value)
 {
     return Wording::plain(value.toString(), 2000);
-}
-
-/// `kind: refused, attempts: 2`.
-QString inWords(const QJsonObject &evidence)
-{
-    QStringList parts;
-    for (auto entry = evidence.begin(); entry != evidence.end(); ++entry) {
-        const QJsonValue value = entry.value();
-        const QString text =
-            value.isString()
-                ? value.toString()
-                : QString::fromUtf8(QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact)).mid(1).chopped(1);
-        parts.append(Wording::plain(entry.key(), 100) + u": "_s + Wording::plain(text, 200));
-    }
-    return parts.join(u", "_s);
 }
 
 /// Each step with its command on a line of its own: `app2$ systemctl …`.
@@ -156,7 +140,6 @@ private:
             if (since.isValid())
                 json.insert(u"since"_s, since.toUTC().toString(Qt::ISODateWithMs));
             BundleFinding finding = fromJson(json);
-            finding.evidence = {u"report.json: "_s + inWords(json.value("evidence"_L1).toObject())};
             if (finding.code == "node.unreachable"_L1)
                 addEndsOfLogs(finding);
             m_result.findings.push_back(std::move(finding));
@@ -171,7 +154,7 @@ private:
                 continue;
             const QDateTime at = QDateTime::fromMSecsSinceEpoch(storyOf(node).last, Utc);
             const QString name = Wording::plain(node.name, 64);
-            finding.evidence.front() += u"; the log of %1 ends at %2 UTC"_s.arg(name, momentText(at));
+            finding.evidence << u"The log of %1 ends at %2 UTC."_s.arg(name, momentText(at));
             addEvent({at, Severity::Info, u"The log of %1 ends."_s.arg(name), {{node.name, at, QDateTime()}}});
         }
     }
@@ -244,17 +227,14 @@ private:
                                    {u"command"_s, QJsonValue::Null},
                                    {u"host"_s, QJsonValue::Null},
                                    {u"source"_s, check.source.isEmpty() ? QJsonValue() : QJsonValue(check.source)}};
-            BundleFinding finding = fromJson(
+            m_result.findings.push_back(fromJson(
                 {{u"code"_s, check.id},
                  {u"severity"_s, severityName(check.id.startsWith("version."_L1) ? Severity::Info : Severity::Warning)},
                  {u"nodes"_s, QJsonArray::fromStringList(nodes)},
                  {u"message"_s, check.message},
                  {u"evidence"_s, check.evidence},
                  {u"since"_s, QJsonValue::Null},
-                 {u"advice"_s, QJsonArray{step}}});
-            if (const QString seen = inWords(check.evidence); !seen.isEmpty())
-                finding.evidence = {seen};
-            m_result.findings.push_back(std::move(finding));
+                 {u"advice"_s, QJsonArray{step}}}));
         }
     }
 
