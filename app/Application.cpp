@@ -507,6 +507,7 @@ void Application::Private::makeWindow()
         .tryBuiltIn = [this] { openDemo(u"mattermost"_s); },
         .notifications = &notifications,
         .openRecording = [this](const QString &path, MainWindow *asker) { recordings.open(path, asker); },
+        .openBundle = [this](const QStringList &paths, MainWindow *asker) { recordings.openBundle(paths, asker); },
         .guide = &guide,
         .bundles = &bundles,
         .languages = &languages,
@@ -535,8 +536,7 @@ Application::Application(QApplication &application, const Invocation &invocation
     QObject::connect(
         &d->languages, &Languages::changed, &d->context, [p] { p->changeLanguage(); }, Qt::QueuedConnection);
     d->open(invocation);
-    if (!d->bundles.opened().isOpen())
-        d->window->shell().reset();
+    d->window->shell().reset();
     QObject::connect(&d->watches, &Watches::closed, &d->context, [p] {
         if (!p->hasDemo()) {
             p->leaveRehearsal();

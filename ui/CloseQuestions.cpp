@@ -37,8 +37,10 @@ QString CloseQuestions::lossOnClosing(const OpenClusters &clusters, const std::v
 
 void CloseQuestions::closeCluster()
 {
-    if (m_window.shell().showsFile())
-        return m_parts.bundles->opened().close();
+    if (m_parts.opened) {
+        m_window.close();
+        return;
+    }
     const ClusterKey key = m_window.currentCluster();
     if (!key.isValid())
         return;

@@ -6,7 +6,6 @@
 #include "platform/BackgroundTask.h"
 #include "platform/NamedFile.h"
 #include "ui/dialogs/ClusterEditor.h"
-#include "ui/models/BundleSessions.h"
 #include "ui/setup/ConnectionTestDialog.h"
 #include "ui/setup/SetupDialog.h"
 #include "ui/setup/StartSetup.h"
@@ -76,14 +75,13 @@ void FileOpener::openAll(const QStringList &paths)
 
 void FileOpener::openAs(Kind kind, const QStringList &paths)
 {
-    if (MainWindow &home = m_window.home(); &home != &m_window && kind != Kind::Recording) {
+    if (MainWindow &home = m_window.home(); &home != &m_window && kind == Kind::Cluster) {
         home.show();
         home.raise();
         home.activateWindow();
         home.files().openAs(kind, paths);
-    } else if (kind == Kind::Bundle && m_parts.bundles) {
-        m_parts.bundles->opened().open(paths);
-        m_window.shell().showFile();
+    } else if (kind == Kind::Bundle && m_parts.openBundle) {
+        m_parts.openBundle(paths, &m_window);
     } else if (paths.size() > 1) {
         for (const QString &path : paths)
             openFile(path);

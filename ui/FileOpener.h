@@ -17,7 +17,7 @@ public:
     explicit FileOpener(MainWindow &window);
 
     /// Opens a cluster file, immediately if its drive responds. Adds it to the recent files after its first round. If
-    /// the file is rejected, shows all its faults. Recordings open in their own window.
+    /// the file is rejected, shows all its faults. Recordings, bundles and logs open in their own window.
     void openFile(const QString &path);
     /// Several logs or archives are opened together, as one bundle.
     void openAll(const QStringList &paths);

@@ -9,6 +9,7 @@
 #include "ui/TrustQuestions.h"
 #include "ui/WindowActions.h"
 #include "ui/bundle/BundlePage.h"
+#include "ui/bundle/OpenedBundlePage.h"
 #include "ui/compare/ComparePage.h"
 #include "ui/dialogs/KeysDialog.h"
 #include "ui/gossip/GossipPage.h"
@@ -16,6 +17,7 @@
 #include "ui/guide/GuidePage.h"
 #include "ui/logs/LogsPage.h"
 #include "ui/models/LiveTimeline.h"
+#include "ui/models/OpenedBundle.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/pages/IncidentsPage.h"
 #include "ui/pages/NodePage.h"
@@ -51,9 +53,8 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
         m_liveTimeline = std::make_unique<LiveTimeline>(m_parts.clusters, clock);
         m_timeline = m_liveTimeline.get();
     }
-    m_shell =
-        std::make_unique<Shell>(m_parts.clusters, *m_timeline, m_parts.theme, m_parts.guide, m_parts.notifications,
-                                m_parts.bundles ? &m_parts.bundles->opened() : nullptr, this);
+    m_shell = std::make_unique<Shell>(m_parts.clusters, *m_timeline, m_parts.theme, m_parts.guide,
+                                      m_parts.notifications, m_parts.opened, this);
     setCentralWidget(m_shell.get());
     m_actions = std::make_unique<WindowActions>(*this, m_parts.extraMenus);
     m_actions->addMenu(tr("&Time"), m_shell->timeBar().timeActions());
@@ -103,9 +104,13 @@ void MainWindow::addPages()
         connect(page, &Page::editWanted, m_files.get(), &FileOpener::editCluster);
     };
     // Pages that act on a cluster always see its present.
-    const PageContext live{m_parts.clusters, m_parts.theme, m_parts.prompts};
-    const PageContext timed{*m_timeline, m_parts.theme, m_parts.prompts, m_parts.clusters,
-                            m_parts.guide ? m_parts.guide->hosts() : nullptr};
+    const PageContext live{m_parts.clusters, m_parts.theme, m_parts.prompts, m_parts.clusters, nullptr, m_parts.opened};
+    const PageContext timed{*m_timeline,
+                            m_parts.theme,
+                            m_parts.prompts,
+                            m_parts.clusters,
+                            m_parts.guide ? m_parts.guide->hosts() : nullptr,
+                            m_parts.opened};
     m_board = new BoardPage(timed, m_parts.settings);
     auto *incidents = new IncidentsPage(live);
     add(m_board);
@@ -114,10 +119,12 @@ void MainWindow::addPages()
     add(new TrendsPage(timed));
     add(new ComparePage(timed, m_parts.guide != nullptr));
     add(new GossipPage(timed));
-    if (m_parts.bundles)
-        add(new LogsPage(live, *m_parts.bundles, m_parts.guide));
-    if (m_parts.guide || m_parts.bundles)
+    if (m_parts.bundles || m_parts.opened)
+        add(new LogsPage(live, m_parts.bundles, m_parts.guide));
+    if (m_parts.guide || m_parts.bundles || m_parts.opened)
         m_shell->rail().addSeparator();
+    if (m_parts.opened)
+        add(new OpenedBundlePage(live, *m_timeline));
     if (m_parts.guide) {
         add(new AuditPage(live, m_parts.guide->hosts()));
         add(new GuidePage(live, *m_parts.guide));
@@ -211,7 +218,7 @@ MainWindow &MainWindow::home()
 
 bool MainWindow::offers(const ExtraMenu &menu) const
 {
-    return !menu.isVisible || (!m_shell->showsFile() && menu.isVisible(m_shell->shownCluster()));
+    return !menu.isVisible || menu.isVisible(m_shell->shownCluster());
 }
 
 ClusterKey MainWindow::currentCluster() const
@@ -272,7 +279,9 @@ void MainWindow::refreshWindow()
     for (const ClusterKey key : m_parts.clusters.keys())
         critical += static_cast<int>(std::ranges::count(diagnosisOf(stableOf(*m_parts.clusters.state(key)))->problems,
                                                         Severity::Critical, &Problem::severity));
-    const QString caption = m_timeline->isRewound() ? tr("Past") : m_parts.clusters.caption();
+    const QString caption = m_timeline->isRewound() ? tr("Past")
+                            : m_parts.opened        ? m_parts.opened->name()
+                                                    : m_parts.clusters.caption();
     const QString page = currentPage()->title();
     const QString title = caption.isEmpty() ? page : QString(caption + u" – " + page);
     setWindowTitle(critical > 0 ? tr("%1 – %n critical", nullptr, critical).arg(title) : title);

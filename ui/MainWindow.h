@@ -54,6 +54,8 @@ public:
         Notifications *notifications = nullptr;
         /// Opens a recording in its own window, or reports an error on `asker`. If empty, recordings cannot be opened.
         std::function<void(const QString &path, MainWindow *asker)> openRecording = {};
+        /// The same for a bundle, a support packet or logs.
+        std::function<void(const QStringList &paths, MainWindow *asker)> openBundle = {};
         /// Whether clusters can be opened, edited and closed here. False for a window with a single fixed content.
         bool opensClusters = true;
         /// The settings key for the window's last position and size.
@@ -70,6 +72,8 @@ public:
         SecretVault *secrets = nullptr;
         /// For discovery and connection tests. Null: the window offers neither.
         const SetupMeans *setup = nullptr;
+        /// The files that this window is about; `clusters` is then their recording, or empty. May be null.
+        OpenedBundle *opened = nullptr;
     };
 
     explicit MainWindow(Parts parts, QWidget *parent = nullptr);

@@ -21,7 +21,11 @@ Link Link::at(const QDateTime &moment, const QDateTime &now, Link place)
 }
 
 Page::Page(const PageContext &context, QWidget *parent)
-    : QWidget(parent), m_clusters(context.clusters), m_theme(context.theme), m_prompts(context.prompts)
+    : QWidget(parent),
+      m_clusters(context.clusters),
+      m_theme(context.theme),
+      m_prompts(context.prompts),
+      m_opened(context.opened)
 {
     m_cluster.onClosed(this, [this] {
         // An answer to them would be taken for one about the next cluster.

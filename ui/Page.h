@@ -18,6 +18,7 @@ namespace rollcall {
 
 class HostAccess;
 class NoticeBar;
+class OpenedBundle;
 class PageHead;
 
 /// What every page needs.
@@ -26,8 +27,9 @@ struct PageContext
     OpenClusters &clusters;
     Theme &theme;
     Prompts &prompts;
-    OpenClusters &live = clusters; ///< their present, where `clusters` follows the time strip
-    HostAccess *hosts = nullptr;   ///< null: nothing is read over ssh
+    OpenClusters &live = clusters;  ///< their present, where `clusters` follows the time strip
+    HostAccess *hosts = nullptr;    ///< null: nothing is read over ssh
+    OpenedBundle *opened = nullptr; ///< the files that this window is about; null: none
 };
 
 /// A place in the window.
@@ -40,9 +42,8 @@ struct Link
     QDateTime from = {};   ///< the time of interest, for charts and bundles
     QDateTime to = {};
     qint64 incident = 0;
-    QString search = {};   ///< words for the settings, or the name of a node in place of `target`
-    qint64 logRow = -1;    ///< an entry in the logs of the bundle that is shown
-    bool isOfFile = false; ///< leads to the opened file, even while a cluster is shown
+    QString search = {}; ///< words for the settings, or the name of a node in place of `target`
+    qint64 logRow = -1;  ///< an entry in the logs of the bundle that is shown
 
     /// `place` at that moment, or the charts of that time if it is too old for the time strip.
     static Link at(const QDateTime &moment, const QDateTime &now, Link place);
@@ -103,10 +104,10 @@ public:
     /// The field that `/` focuses; nullptr if there is none.
     virtual QWidget *filterField() { return nullptr; }
     virtual void setWall(bool) {}
-    /// Whether it can show the opened bundle or log in place of a cluster.
-    virtual bool canShowFile() const { return false; }
-    /// Called before showCluster(), with whether that file is chosen in the rail.
-    virtual void showFile(bool) {}
+    /// False if the opened files have nothing for it. Then neither the rail nor a key leads to it.
+    virtual bool hasContent() const { return !m_opened || !m_clusters.keys().empty(); }
+    /// Whether it shows the opened files themselves, rather than a moment of their recording.
+    virtual bool showsFiles() const { return false; }
 
     /// The least height, so that the shell only scrolls a page that cannot shrink any more.
     int heightForWidth(int width) const override;
@@ -140,6 +141,7 @@ protected:
     ClusterHandle m_cluster{m_clusters};
     Theme &m_theme;
     Prompts &m_prompts;
+    OpenedBundle *m_opened;         ///< may be null
     NoticeBar *m_notices = nullptr; ///< created by makeBody() or by the page itself
 };
 

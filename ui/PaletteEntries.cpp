@@ -6,7 +6,6 @@
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/help/Help.h"
-#include "ui/models/BundleSessions.h"
 #include "ui/models/Words.h"
 #include "ui/pages/SettingsPage.h"
 #include "ui/shell/Shell.h"
@@ -73,9 +72,6 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
                                target->state, follow({QStringLiteral("node"), key, target->id}), keywords.join(u' ')});
         }
     }
-    if (BundleSessions *bundles = window.parts().bundles; bundles && bundles->opened().isOpen())
-        entries.push_back({bundles->opened().name(), CommandPalette::tr("opened file"), std::nullopt,
-                           [&shell] { shell.showFile(); }});
     for (QAction *action : std::as_const(others)) {
         if (action->isEnabled())
             entries.push_back({withoutMnemonic(action->text()), action->shortcut().toString(QKeySequence::NativeText),

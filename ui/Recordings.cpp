@@ -2,31 +2,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Recordings.h"
 
+#include "ui/models/OpenedBundle.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/TimeBar.h"
 #include "ui/widgets/TimeSlider.h"
 
 #include <QFileInfo>
 #include <algorithm>
+#include <functional>
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-RecordingWindow::RecordingWindow(std::unique_ptr<RecordedCluster> recording, Theme &theme, Prompts &prompts,
-                                 QSettings &settings, std::function<void(const QString &, MainWindow *)> openRecording,
-                                 QObject *parent)
-    : QObject(parent), m_recording(std::move(recording))
+RecordingWindow::RecordingWindow(std::unique_ptr<RecordedCluster> recording, std::unique_ptr<OpenedBundle> bundle,
+                                 MainWindow::Parts parts, QObject *parent)
+    : QObject(parent),
+      m_bundle(std::move(bundle)),
+      m_recording(std::move(recording)),
+      m_window(std::make_unique<MainWindow>(std::move(parts)))
 {
-    m_window = std::make_unique<MainWindow>(MainWindow::Parts{.clusters = *m_recording,
-                                                              .theme = theme,
-                                                              .prompts = prompts,
-                                                              .settings = settings,
-                                                              .extraMenus = {},
-                                                              .tryBuiltIn = {},
-                                                              .openRecording = std::move(openRecording),
-                                                              .opensClusters = false,
-                                                              .geometryKey = u"recording/geometry"_s});
     connect(m_recording.get(), &OpenClusters::closed, m_window.get(), &QWidget::close, Qt::QueuedConnection);
     m_window->installEventFilter(this);
 }
@@ -73,7 +68,8 @@ void Recordings::open(const QString &path, MainWindow *asker)
         std::unique_ptr<RecordedCluster> recording = std::move(*at);
         m_loading.erase(at);
         if (done.ok()) {
-            show(std::move(recording));
+            recording->toEnd();
+            show(add(std::move(recording), nullptr));
             return;
         }
         // Deferred, because this runs inside one of its calls.
@@ -85,20 +81,73 @@ void Recordings::open(const QString &path, MainWindow *asker)
     loading->load(loaded).keepIn(this);
 }
 
-void Recordings::show(std::unique_ptr<RecordedCluster> recording)
+void Recordings::openBundle(const QStringList &paths, MainWindow *asker)
 {
-    recording->toEnd();
-    auto *made = new RecordingWindow(
-        std::move(recording), m_theme, m_prompts, m_settings,
-        [this](const QString &path, MainWindow *asker) { open(path, asker); }, this);
+    auto owned = std::make_unique<OpenedBundle>(paths);
+    const OpenedBundle *bundle = owned.get();
+    RecordingWindow *made = &add(std::make_unique<RecordedCluster>(bundle->recordingPath(), m_clock), std::move(owned));
+    connect(bundle, &OpenedBundle::failed, made, [this, made, asker = QPointer<MainWindow>(asker)](const QString &why) {
+        made->window().close();
+        m_prompts.showError(asker, tr("Cannot open the bundle"), why, {});
+        Q_EMIT refused();
+    });
+    connect(bundle, &OpenedBundle::changed, made, [this, made, bundle] {
+        if (!std::ranges::count(m_windows, made)) // closed, and about to be deleted
+            return;
+        if (bundle->hasRecording())
+            loadRecordingOf(*made);
+        else
+            show(*made);
+    });
+}
+
+void Recordings::loadRecordingOf(RecordingWindow &made)
+{
+    const auto loaded = [this, &made](const Result<void> &done) {
+        OpenedBundle &bundle = *made.window().parts().opened;
+        if (!done)
+            return bundle.dropRecording(done.error().message);
+        RecordedCluster &recording = made.recording();
+        recording.setBundledAt(bundle.judgement().at);
+        recording.toEnd();
+        // A board from before the outage would hide it.
+        if (!recording.endsEarly() || bundle.judgement().state != State::Critical)
+            made.window().shell().reset();
+        show(made);
+    };
+    made.recording().load(loaded).keepIn(&made);
+}
+
+RecordingWindow &Recordings::add(std::unique_ptr<RecordedCluster> recording, std::unique_ptr<OpenedBundle> bundle)
+{
+    MainWindow::Parts parts{.clusters = *recording,
+                            .theme = m_theme,
+                            .prompts = m_prompts,
+                            .settings = m_settings,
+                            .extraMenus = {},
+                            .tryBuiltIn = {},
+                            .openRecording = std::bind_front(&Recordings::open, this),
+                            .openBundle = std::bind_front(&Recordings::openBundle, this),
+                            .opensClusters = false,
+                            .geometryKey = u"recording/geometry"_s,
+                            .opened = bundle.get()};
+    auto *made = new RecordingWindow(std::move(recording), std::move(bundle), std::move(parts), this);
     m_windows.push_back(made);
     connect(made, &RecordingWindow::closed, this, [this, made] {
         std::erase(m_windows, made);
         made->deleteLater();
     });
-    made->window().show();
-    made->bar().slider().setFocus();
-    Q_EMIT opened(made);
+    return *made;
+}
+
+void Recordings::show(RecordingWindow &made)
+{
+    if (made.window().isVisible())
+        return;
+    made.window().show();
+    if (made.bar().isVisible())
+        made.bar().slider().setFocus();
+    Q_EMIT opened(&made);
 }
 
 } // namespace rollcall

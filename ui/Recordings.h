@@ -10,17 +10,18 @@
 
 namespace rollcall {
 
+class OpenedBundle;
 class TimeBar;
 
-/// A window for one recording, with the same pages as for a live cluster and a time bar below them.
+/// A window for one recording or bundle, with the same pages as for a live cluster and a time bar below them.
 class RecordingWindow final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// `recording` must be loaded. All references must outlive this object.
-    RecordingWindow(std::unique_ptr<RecordedCluster> recording, Theme &theme, Prompts &prompts, QSettings &settings,
-                    std::function<void(const QString &, MainWindow *)> openRecording, QObject *parent = nullptr);
+    /// `parts` refers to `recording` and `bundle`, which may be null.
+    RecordingWindow(std::unique_ptr<RecordedCluster> recording, std::unique_ptr<OpenedBundle> bundle,
+                    MainWindow::Parts parts, QObject *parent = nullptr);
     ~RecordingWindow() override;
 
     RecordedCluster &recording() { return *m_recording; }
@@ -32,11 +33,12 @@ Q_SIGNALS:
     void closed();
 
 private:
+    std::unique_ptr<OpenedBundle> m_bundle; ///< owns the file of its recording
     std::unique_ptr<RecordedCluster> m_recording;
     std::unique_ptr<MainWindow> m_window;
 };
 
-/// The open recordings, each in its own window.
+/// The open recordings and bundles, each in its own window.
 class Recordings final : public QObject
 {
     Q_OBJECT
@@ -49,6 +51,8 @@ public:
     /// Reads the file, then opens a window for it, or shows an error on `asker`. If it is already open, brings its
     /// window to the front.
     void open(const QString &path, MainWindow *asker);
+    /// The same for a bundle, a support packet or logs. If reading takes a while, the window shows the progress.
+    void openBundle(const QStringList &paths, MainWindow *asker);
     const std::vector<RecordingWindow *> &windows() const { return m_windows; }
 
 Q_SIGNALS:
@@ -57,7 +61,10 @@ Q_SIGNALS:
     void refused();
 
 private:
-    void show(std::unique_ptr<RecordedCluster> recording);
+    /// The window is still hidden.
+    RecordingWindow &add(std::unique_ptr<RecordedCluster> recording, std::unique_ptr<OpenedBundle> bundle);
+    void loadRecordingOf(RecordingWindow &made);
+    void show(RecordingWindow &made);
 
     Theme &m_theme;
     Prompts &m_prompts;

@@ -79,7 +79,10 @@ void WindowActions::makeFile()
         connect(m_exportRecording, &QAction::triggered, this, &WindowActions::exportRecording);
     }
     auto *closing = new CloseQuestions(m_window);
-    m_close = add(menu, u"close"_s, opensClusters ? tr("&Close Cluster") : tr("&Close Recording"),
+    m_close = add(menu, u"close"_s,
+                  opensClusters             ? tr("&Close Cluster")
+                  : m_window.parts().opened ? tr("&Close File")
+                                            : tr("&Close Recording"),
                   {QKeySequence(Qt::CTRL | Qt::Key_W)});
     connect(m_close, &QAction::triggered, closing, &CloseQuestions::closeCluster);
     menu->addSeparator();
@@ -119,13 +122,13 @@ void WindowActions::makePages(QMenu *menu)
     page(u"trends"_s, tr("Tr&ends"), Qt::Key_T);
     page(u"compare"_s, tr("Compare"), Qt::Key_R);
     page(u"gossip"_s, tr("&Gossip"), Qt::Key_G);
-    if (m_window.parts().bundles)
+    if (m_window.parts().bundles || m_window.parts().opened)
         page(u"logs"_s, tr("Logs"), Qt::Key_J);
     if (m_window.parts().guide) {
         page(u"audit"_s, tr("Audit"), Qt::Key_D);
         page(u"guide"_s, tr("G&uide"), Qt::Key_U);
     }
-    if (m_window.parts().bundles)
+    if (m_window.parts().bundles || m_window.parts().opened)
         page(u"bundle"_s, tr("&Bundle"), Qt::Key_B);
     if (m_window.parts().opensClusters)
         page(u"setup"_s, tr("Setup"), Qt::Key_S)->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_S);
@@ -326,14 +329,16 @@ void WindowActions::refresh()
 {
     OpenClusters &clusters = m_window.parts().clusters;
     const ClusterKey current = m_window.currentCluster();
-    const bool showsFile = m_window.shell().showsFile();
-    const bool isOpen = !showsFile && clusters.contains(current);
+    const bool isOpen = clusters.contains(current);
     if (m_edit != nullptr) {
-        m_close->setText(showsFile ? tr("&Close File") : tr("&Close Cluster"));
         m_edit->setEnabled(isOpen && !clusters.path(current).isEmpty());
         m_exportRecording->setEnabled(isOpen && clusters.history(current) != nullptr);
     }
-    m_close->setEnabled(isOpen || showsFile);
+    for (const Page *page : m_window.shell().pages()) {
+        if (const auto action = std::ranges::find(m_all, page->id(), &QAction::objectName); action != m_all.end())
+            (*action)->setVisible(page->hasContent());
+    }
+    m_close->setEnabled(isOpen || m_window.parts().opened);
     m_allClusters->setEnabled(clusters.keys().size() > 1);
     m_maintenance->setEnabled(isOpen && clusters.history(current) != nullptr);
     const QString whyNot = isOpen ? clusters.whyNotAsked(current) : QString();

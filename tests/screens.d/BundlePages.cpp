@@ -5,7 +5,9 @@
 #include "support/Places.h"
 #include "support/ScriptedBundle.h"
 #include "support/WaitFor.h"
+#include "ui/Recordings.h"
 #include "ui/bundle/BundlePage.h"
+#include "ui/models/OpenedBundle.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/shell/Shell.h"
 
@@ -65,25 +67,38 @@ void course(BundleStage &bundle, const QString &suffix)
     bundle.job().write(u"/home/ops/production-20261217-0812.zip"_s);
     bundle.job().finishWriting();
     bundle.take(u"bundle-saved"_s + suffix);
-    bundle.bundles.opened().open({dataPath(u"logs/replica-stopped.zip"_s)});
-    bundle.window->shell().showFile();
-    waitFor([&bundle] { return !bundle.bundles.opened().isReading(); });
-    bundle.take(u"bundle-opened"_s + suffix);
-    bundle.window->findChild<SegmentedSwitch *>(u"bundleTabs"_s)->setCurrentIndex(1);
-    bundle.take(u"bundle-files"_s + suffix);
-    bundle.window->showPage(u"logs"_s);
-    waitFor([&bundle] { return bundle.window->findChild<QTableView *>(u"logPatterns"_s)->currentIndex().isValid(); });
-    bundle.take(u"logs"_s + suffix);
-    const auto *lines = bundle.window->findChild<QTableView *>(u"logLines"_s);
+
+    Stage &stage = *bundle.stage;
+    Recordings recordings(stage.theme(), stage.prompts, stage.settings(), stage.clock);
+    MainWindow *shown = nullptr;
+    const auto open = [&](const QString &name) {
+        recordings.openBundle({dataPath(name)}, nullptr);
+        shown = &recordings.windows().back()->window();
+        const OpenedBundle &opened = *shown->parts().opened;
+        waitFor([&] {
+            return !opened.isReading() && opened.hasRecording() == shown->timeline().end().isValid() &&
+                   !shown->timeline().isPending();
+        });
+        shown->resize(bundle.window->size());
+    };
+    open(u"released/0.4.0/stored/bundle.zip"_s);
+    stage.take(*shown, u"bundle-board"_s + suffix);
+    open(u"logs/replica-stopped.zip"_s);
+    shown->showPage(u"bundle"_s);
+    stage.take(*shown, u"bundle-opened"_s + suffix);
+    shown->findChild<SegmentedSwitch *>(u"bundleTabs"_s)->setCurrentIndex(1);
+    stage.take(*shown, u"bundle-files"_s + suffix);
+    shown->showPage(u"logs"_s);
+    waitFor([shown] { return shown->findChild<QTableView *>(u"logPatterns"_s)->currentIndex().isValid(); });
+    stage.take(*shown, u"logs"_s + suffix);
+    const auto *lines = shown->findChild<QTableView *>(u"logLines"_s);
     const int last = lines->currentIndex().row();
-    bundle.window->findChild<QPushButton *>(u"bundleLog"_s)->click();
+    shown->findChild<QPushButton *>(u"bundleLog"_s)->click();
     waitFor([&] { return lines->currentIndex().row() != last; });
-    bundle.take(u"logs-lines"_s + suffix);
-    bundle.bundles.opened().open({dataPath(u"logs/postgres-refused-login"_s)});
-    bundle.window->shell().showFile();
-    waitFor([&bundle] { return !bundle.bundles.opened().isReading(); });
-    bundle.window->showPage(u"bundle"_s);
-    bundle.take(u"bundle-errors"_s + suffix);
+    stage.take(*shown, u"logs-lines"_s + suffix);
+    open(u"logs/postgres-refused-login"_s);
+    shown->showPage(u"bundle"_s);
+    stage.take(*shown, u"bundle-errors"_s + suffix);
 }
 
 } // namespace

@@ -40,16 +40,18 @@ struct WholeWindow
 
     MainWindow &open(QSize size = {1280, 800})
     {
-        window = std::make_unique<MainWindow>(MainWindow::Parts{.clusters = clusters,
-                                                                .theme = theme,
-                                                                .prompts = prompts,
-                                                                .settings = settings,
-                                                                .extraMenus = {},
-                                                                .tryBuiltIn = {},
-                                                                .notifications = &notifications,
-                                                                .guide = &guide,
-                                                                .bundles = &bundles,
-                                                                .clock = &maker.clock()});
+        window = std::make_unique<MainWindow>(
+            MainWindow::Parts{.clusters = clusters,
+                              .theme = theme,
+                              .prompts = prompts,
+                              .settings = settings,
+                              .extraMenus = {},
+                              .tryBuiltIn = {},
+                              .notifications = &notifications,
+                              .openBundle = [this](const QStringList &paths, MainWindow *) { openedAsBundle = paths; },
+                              .guide = &guide,
+                              .bundles = &bundles,
+                              .clock = &maker.clock()});
         window->resize(size);
         window->show();
         window->activateWindow();
@@ -81,6 +83,7 @@ struct WholeWindow
     BundleSessions bundles{clusters, [this](ClusterKey, const BundleOptions &options) {
                                return makeBundle ? makeBundle(options) : nullptr;
                            }};
+    QStringList openedAsBundle;
     std::unique_ptr<MainWindow> window;
 };
 

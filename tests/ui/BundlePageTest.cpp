@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/BundlePage.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "support/FixtureClusters.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
@@ -11,27 +12,31 @@
 #include "support/WaitFor.h"
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
+#include "ui/Recordings.h"
 #include "ui/bundle/BundleReport.h"
 #include "ui/bundle/FileViewer.h"
 #include "ui/bundle/FindingViewer.h"
 #include "ui/charts/TimeChart.h"
+#include "ui/compare/ComparePage.h"
 #include "ui/logs/LogBrowser.h"
 #include "ui/models/LogModels.h"
+#include "ui/models/OpenedBundle.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/EmptyState.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Speech.h"
+#include "ui/widgets/TimeBar.h"
 
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
+#include <QDir>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
-#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTableView>
@@ -61,18 +66,24 @@ protected:
                                return canCollect ? std::make_unique<ScriptedBundle>(options) : nullptr;
                            }};
     ClusterKey key;
+    Recordings recordings{theme, prompts, settings, clock};
     std::unique_ptr<MainWindow> owned;
 
+    /// That of the file which was opened last, if there is one.
     MainWindow &window()
     {
+        if (!recordings.windows().empty())
+            return recordings.windows().back()->window();
         if (!owned) {
-            owned = std::make_unique<MainWindow>(MainWindow::Parts{.clusters = clusters,
-                                                                   .theme = theme,
-                                                                   .prompts = prompts,
-                                                                   .settings = settings,
-                                                                   .extraMenus = {},
-                                                                   .tryBuiltIn = {},
-                                                                   .bundles = &bundles});
+            owned = std::make_unique<MainWindow>(
+                MainWindow::Parts{.clusters = clusters,
+                                  .theme = theme,
+                                  .prompts = prompts,
+                                  .settings = settings,
+                                  .extraMenus = {},
+                                  .tryBuiltIn = {},
+                                  .openBundle = std::bind_front(&Recordings::openBundle, &recordings),
+                                  .bundles = &bundles});
             owned->resize(1280, 800);
             owned->show();
             owned->activateWindow();
@@ -97,9 +108,10 @@ protected:
         EXPECT_NE(found, nullptr) << name;
         return *found;
     }
+    template <class Button = QPushButton>
     void click(const char *name)
     {
-        auto &button = find<QPushButton>(name);
+        auto &button = find<Button>(name);
         EXPECT_TRUE(button.isVisible()) << name;
         QTest::mouseClick(&button, Qt::LeftButton);
         settle();
@@ -117,12 +129,75 @@ protected:
         return R"({"timestamp":"2026-03-03 )" + time + R"(.000 Z","level":"error","msg":")" + message +
                R"(","worker":"mail","error":"it broke"})" + '\n';
     }
+    OpenedBundle &opened() { return *window().parts().opened; }
     void openFile(const QString &path)
     {
-        bundles.opened().open({path});
-        window().shell().showFile();
-        ASSERT_TRUE(waitFor([this] { return bundles.opened().content() != nullptr; }));
+        window().files().openFile(path);
+        awaitFile(path);
+    }
+    void awaitFile(const QString &path)
+    {
+        ASSERT_TRUE(waitFor([&] {
+            return window().parts().opened && opened().paths().contains(path) && !opened().isReading() &&
+                   window().isVisible() && opened().hasRecording() == window().timeline().end().isValid() &&
+                   !window().timeline().isPending();
+        }));
+        window().resize(1280, 800);
+        window().activateWindow();
         settle();
+    }
+    /// The pages in the rail, without Settings.
+    std::string rail()
+    {
+        QStringList ids;
+        for (const Page *page : window().shell().pages()) {
+            const auto *button = window().findChild<QWidget *>(u"rail."_s + page->id());
+            if (button && button->isVisible() && page->id() != u"settings")
+                ids << page->id();
+        }
+        return ids.join(u' ').toStdString();
+    }
+    std::string pageAfter(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::ControlModifier)
+    {
+        QTest::keyClick(&window(), key, modifiers);
+        settle();
+        return window().currentPage()->id().toStdString();
+    }
+    static std::string textOf(const QAbstractItemModel &model)
+    {
+        QStringList cells;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            for (int column = 0; column < model.columnCount(); ++column)
+                cells << model.index(row, column).data().toString();
+        }
+        return cells.join(u'|').toStdString();
+    }
+    std::string findings() { return textOf(*find<QListView>("bundleFindings").model()); }
+    std::string comparison()
+    {
+        EXPECT_EQ(pageAfter(Qt::Key_R), "compare");
+        EXPECT_TRUE(waitFor([this] { return !find<ComparePage>("compare").isReading(); }));
+        click<QAbstractButton>("compareAll");
+        std::string text;
+        for (const auto *view : window().currentPage()->findChildren<QTableView *>())
+            text += textOf(*view->model());
+        return text;
+    }
+    /// A folder with the files of a released bundle, after `change`.
+    QString unpacked(const std::function<void(const QString &path, QByteArray &content)> &change)
+    {
+        const auto files = openFiles({dataPath(u"released/0.4.0/stored/bundle.zip"_s)});
+        const QDir folder(scratch.filePath(u"unpacked"_s));
+        for (const BundleFile &each : files.value()->files()) {
+            if (!each.hasContent())
+                continue;
+            QByteArray content = files.value()->read(each.path).value();
+            change(each.path, content);
+            QFile file(folder.filePath(each.path));
+            EXPECT_TRUE(folder.mkpath(QFileInfo(file).path()) && file.open(QFile::WriteOnly));
+            file.write(content);
+        }
+        return folder.path();
     }
     bool showsLines(int count)
     {
@@ -255,7 +330,7 @@ TEST_F(BundlePageTest, OpensAnArchiveFromElsewhere)
     click("bundleOpen");
     ASSERT_TRUE(waitFor([this] { return prompts.errors.size() == 1; }));
     click("bundleOpen");
-    ASSERT_TRUE(waitFor([this] { return bundles.opened().content() != nullptr; }));
+    awaitFile(dataPath(u"logs/bad-data-source.zip"_s));
     EXPECT_THAT(window().findChild<QLabel *>(u"verdict"_s)->text().toStdString(),
                 testing::StartsWith("app2 cannot start"));
 
@@ -277,11 +352,94 @@ TEST_F(BundlePageTest, OpensAnArchiveFromElsewhere)
     EXPECT_THAT(window().findChild<QTextEdit *>(u"logDetails"_s)->toPlainText().toStdString(), isHidden);
     window().findChild<QLineEdit *>(u"logSearch"_s)->setText(u"INVALID port"_s);
     EXPECT_TRUE(waitFor([lines] { return lines->model()->rowCount() == 1; }));
-    window().showPage(u"bundle"_s);
-    QTest::keyClick(&window(), Qt::Key_Escape);
-    settle();
+}
+
+TEST_F(BundlePageTest, ABundleOpensAsTheClusterThatItWas)
+{
+    openCluster();
+    openFile(dataPath(u"released/0.4.0/stored/bundle.zip"_s));
+    EXPECT_EQ(window().currentPage()->id(), u"board"_s);
+    EXPECT_EQ(rail(), "board incidents trends compare gossip logs bundle");
+    EXPECT_THAT(find<QLabel>("verdict").text().toStdString(), testing::StartsWith("node2 is down"));
+    EXPECT_EQ(find<QAbstractButton>("rail.clusters").accessibleName(), u"bundle.zip, Opened file"_s);
+    EXPECT_TRUE(window().shell().timeBar().isVisible());
+    EXPECT_EQ(pageAfter(Qt::Key_T), "trends");
+    EXPECT_EQ(pageAfter(Qt::Key_G), "gossip");
+    EXPECT_THAT(comparison(), testing::HasSubstr("SqlSettings.MaxOpenConns")) << "which no recording has";
+    EXPECT_EQ(pageAfter(Qt::Key_J), "logs");
+    EXPECT_TRUE(waitFor([this] { return find<QTableView>("logLines").model()->rowCount() > 0; }));
+    EXPECT_FALSE(window().shell().timeBar().isVisible());
+    EXPECT_EQ(pageAfter(Qt::Key_H), "board");
+    EXPECT_THAT(find<QLabel>("verdict").text().toStdString(), testing::StartsWith("node2 is down"));
+
+    const QString copy = opened().recordingPath();
+    find<QAction>("close").trigger();
+    EXPECT_TRUE(recordings.windows().empty());
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    EXPECT_FALSE(QFile::exists(copy));
+    EXPECT_TRUE(clusters.contains(key));
+}
+
+TEST_F(BundlePageTest, ListsOnlyWhatTheBoardLacksAndCountsThat)
+{
+    openFile(dataPath(u"released/0.4.0/stored/bundle.zip"_s));
+    ASSERT_EQ(pageAfter(Qt::Key_B), "bundle");
+    EXPECT_THAT(findings(), testing::Not(testing::HasSubstr("node2 is down")));
+    EXPECT_THAT(findings(), testing::HasSubstr("store files in a local folder"));
+    EXPECT_THAT(findings(), testing::HasSubstr("lost contact with other nodes"));
+    EXPECT_EQ(find<SegmentedSwitch>("bundleTabs").segment(0)->text(),
+              u"Findings %1"_s.arg(find<QListView>("bundleFindings").model()->rowCount()));
+    for (const BundleFinding &finding : opened().judgement().findings)
+        EXPECT_THAT(finding.evidence.join(u'\n').toStdString(),
+                    testing::Not(testing::ContainsRegex("report\\.json: |values: ")));
+
+    const std::string atEnd = findings();
+    window().timeline().setMoment(window().timeline().outline().begin);
+    ASSERT_TRUE(waitFor([this] { return !window().timeline().isPending(); }));
+    EXPECT_EQ(findings(), atEnd);
+}
+
+TEST_F(BundlePageTest, TheBundlesOfEarlierReleasesOpenOnTheirBoards)
+{
+    for (const QString &release : {u"0.1.0"_s, u"0.2.0"_s, u"0.3.0"_s}) {
+        openFile(dataPath(u"released/%1/stored/bundle.zip"_s.arg(release)));
+        EXPECT_EQ(window().currentPage()->id(), u"board"_s) << qPrintable(release);
+        EXPECT_EQ(window().timeline().state(window().currentCluster())->state, State::Critical) << qPrintable(release);
+    }
+}
+
+TEST_F(BundlePageTest, ADamagedRecordingLeavesTheRestReadable)
+{
+    openFile(unpacked([](const QString &path, QByteArray &content) {
+        if (path.startsWith(u"recording/"))
+            content.truncate(5000);
+    }));
+    EXPECT_EQ(rail(), "compare logs bundle");
+    EXPECT_THAT(opened().headline().gaps.toStdString(), testing::HasSubstr("recording/recording.rollcall: "));
+    EXPECT_THAT(findings(), testing::HasSubstr("node2 is down"));
+    EXPECT_TRUE(prompts.errors.empty());
+}
+
+TEST_F(BundlePageTest, ABoardFromLongBeforeAnOutageDoesNotComeFirst)
+{
+    openFile(unpacked([](const QString &path, QByteArray &content) {
+        if (!path.startsWith(u"recording/"))
+            content.replace("2027-01-01", "2027-01-02");
+    }));
     EXPECT_EQ(window().currentPage()->id(), u"bundle"_s);
-    EXPECT_TRUE(find<QPushButton>("bundleCollect").isVisible()) << "back to the cluster's own bundle";
+    EXPECT_EQ(pageAfter(Qt::Key_H), "board");
+    EXPECT_THAT(speech::textIn(*window().currentPage()).toStdString(), testing::HasSubstr("The bundle was made later"));
+}
+
+TEST_F(BundlePageTest, ASupportPacketHasOnlyThePagesThatItFills)
+{
+    openCluster();
+    openFile(dataPath(u"logs/packet-in-zip.zip"_s));
+    EXPECT_EQ(rail(), "compare logs bundle");
+    EXPECT_EQ(pageAfter(Qt::Key_H), "bundle");
+    EXPECT_THAT(comparison(), testing::HasSubstr("ServiceSettings.SiteURL"));
+    EXPECT_EQ(pageAfter(Qt::Key_Escape, {}), "bundle");
+    EXPECT_EQ(pageAfter(Qt::Key_Escape, {}), "bundle");
 }
 
 TEST_F(BundlePageTest, ACollectedBundleOutlastsAnOpenedOneAndIsOnlyDiscardedOnRequest)
@@ -291,7 +449,7 @@ TEST_F(BundlePageTest, ACollectedBundleOutlastsAnOpenedOneAndIsOnlyDiscardedOnRe
     click("bundleCollect");
     job().finishCollecting();
     openFile(writeLog(entry("10:00:00", "one")));
-    click("bundleClose");
+    find<QAction>("close").trigger();
     EXPECT_TRUE(find<QPushButton>("bundleSave").isVisible());
     prompts.confirms = false;
     click("bundleAgain");
@@ -301,46 +459,29 @@ TEST_F(BundlePageTest, ACollectedBundleOutlastsAnOpenedOneAndIsOnlyDiscardedOnRe
     EXPECT_TRUE(find<QPushButton>("bundleCollect").isVisible());
 }
 
-TEST_F(BundlePageTest, TheBoardLeadsToANewBundleWhileAFileIsOpen)
+TEST_F(BundlePageTest, TheBoardLeadsToANewBundle)
 {
     key = clusters.add(ClusterFixture(u"production"_s, 3, clock).breakDown(2));
-    openFile(writeLog(entry("10:00:00", "one")));
-    window().showPage(u"board"_s);
-    open();
-    EXPECT_TRUE(bundles.opened().isOpen());
-    window().showPage(u"board"_s);
-    settle();
     auto *link = window().currentPage()->findChild<QAbstractButton *>(u"doThisNow.bundle"_s);
     ASSERT_NE(link, nullptr);
     link->click();
     EXPECT_TRUE(find<QPushButton>("bundleCollect").isVisible());
 }
 
-TEST_F(BundlePageTest, AnOpenedFileIsItsOwnEntryInTheChooser)
+TEST_F(BundlePageTest, AnOpenedLogHasAWindowOfItsOwn)
 {
     key = clusters.add(ClusterFixture(u"chat"_s, 3, clock).breakDown(2));
     openFile(writeLog(entry("10:00:00", "one")));
-    auto &chooser = find<QAbstractButton>("rail.clusters");
-    EXPECT_EQ(chooser.accessibleName(), u"app1.log, Opened file"_s);
-    EXPECT_FALSE(find<QWidget>("rail.incidents").isVisible());
+    EXPECT_EQ(find<QAbstractButton>("rail.clusters").accessibleName(), u"app1.log, Opened file"_s);
+    EXPECT_EQ(rail(), "logs bundle");
     EXPECT_FALSE(find<QAction>("pause").isEnabled());
-    EXPECT_TRUE(speech::textIn(find<QWidget>("alert")).contains(u"A live cluster is critical: chat"));
-    window().showPage(u"logs"_s);
+    EXPECT_EQ(pageAfter(Qt::Key_J), "logs");
     EXPECT_TRUE(showsLines(1));
+    EXPECT_EQ(pageAfter(Qt::Key_H), "logs");
 
-    window().showPage(u"board"_s);
-    window().showPage(u"logs"_s);
-    EXPECT_EQ(chooser.accessibleName(), u"chat, Production"_s);
-    EXPECT_TRUE(find<QLabel>("verdict").text().startsWith(u"app3 is down"));
-    EXPECT_TRUE(showsLines(0));
-
-    const ExpectWarning noGrab(u"does not support grabbing the keyboard"_s);
-    chooser.click();
-    find<QMenu>("clusterMenu").actions().at(1)->trigger();
-    EXPECT_TRUE(window().shell().showsFile());
     find<QAction>("close").trigger();
-    EXPECT_FALSE(bundles.opened().isOpen());
-    EXPECT_EQ(chooser.accessibleName(), u"chat, Production"_s);
+    EXPECT_EQ(find<QAbstractButton>("rail.clusters").accessibleName(), u"chat, Production"_s);
+    EXPECT_TRUE(find<QLabel>("verdict").text().startsWith(u"app3 is down"));
 }
 
 TEST_F(BundlePageTest, SaysBeforeSavingThatSshFailed)
@@ -355,7 +496,7 @@ TEST_F(BundlePageTest, SaysBeforeSavingThatSshFailed)
     EXPECT_THAT(summary().toStdString(), testing::StartsWith("ssh failed on 3 node(s): unknown host key\nCollected"));
 }
 
-TEST_F(BundlePageTest, CountsEachProblemOnce)
+TEST_F(BundlePageTest, CountsWhatIsListed)
 {
     QWidget page;
     BundleReport report([] { return nullptr; }, theme, &page);
@@ -364,7 +505,7 @@ TEST_F(BundlePageTest, CountsEachProblemOnce)
                        {.severity = Severity::Warning},
                        {.severity = Severity::Info}},
                       {});
-    EXPECT_EQ(page.findChild<SegmentedSwitch *>(u"bundleTabs"_s)->segment(0)->text(), u"Findings: 2 problem(s)"_s);
+    EXPECT_EQ(page.findChild<SegmentedSwitch *>(u"bundleTabs"_s)->segment(0)->text(), u"Findings 4"_s);
 }
 
 TEST_F(BundlePageTest, ALinkKeepsAnUnsavedBundleButNotASavedOne)
@@ -421,7 +562,9 @@ TEST_F(BundlePageTest, DroppedConfigurationsAndWrappedDumpsOpenTogether)
         file.write(text);
     }
     window().files().openAll(paths);
-    EXPECT_TRUE(waitFor([this] { return bundles.opened().judgement().nodes.size() == 3; }));
+    awaitFile(paths.front());
+    EXPECT_EQ(opened().judgement().nodes.size(), 3U);
+    EXPECT_THAT(comparison(), testing::HasSubstr("SqlSettings.Trace"));
     EXPECT_TRUE(prompts.errors.empty());
 }
 
@@ -440,7 +583,7 @@ TEST_F(LogsPageTest, FollowsAGrowingAndRotatedFileWithItsFilter)
     EXPECT_EQ(currentLine(), u"job two error=it broke worker=mail"_s);
 
     ASSERT_TRUE(QFile::rename(path, path + u".1"_s));
-    ASSERT_TRUE(waitFor([this] { return !bundles.opened().judgement().unread.isEmpty(); }));
+    ASSERT_TRUE(waitFor([this] { return !opened().judgement().unread.isEmpty(); }));
     EXPECT_TRUE(prompts.errors.empty());
     writeLog(entry("10:00:03", "job three"));
     EXPECT_TRUE(waitFor([this] { return currentLine().startsWith(u"job three"); }));
@@ -477,10 +620,10 @@ TEST_F(LogsPageTest, OffersOnlyTheSpansThatTheLogsCover)
 TEST_F(LogsPageTest, ShowsNeitherOtherLinesNorThatThereAreNoneWhileItFilters)
 {
     openFile(writeLog(entry("10:00:00", "one")));
-    const LogIndexPtr first = bundles.opened().logs();
+    const LogIndexPtr first = opened().logs();
     openFile(writeLog(entry("10:00:01", "two")));
-    ASSERT_TRUE(waitFor([this] { return bundles.opened().logs() && bundles.opened().logs()->size() == 2; }));
-    const LogIndexPtr second = bundles.opened().logs();
+    ASSERT_TRUE(waitFor([this] { return opened().logs() && opened().logs()->size() == 2; }));
+    const LogIndexPtr second = opened().logs();
     const QObject production;
     const QObject staging;
     LogBrowser browser(theme, nullptr);

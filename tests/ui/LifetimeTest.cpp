@@ -130,6 +130,7 @@ protected:
     Watches watches{clock, *http, {nullptr, nullptr, secrets.get()}, folder.filePath(u"history"_s), &agreements};
     WatchedClusters clusters{watches};
     GuideSessions guide{clusters, clock, {folder.filePath(u"journals"_s), folder.filePath(u"ongoing"_s)}};
+    QStringList openedAsBundle;
     BundleSessions bundles{clusters, [this](ClusterKey key, const BundleOptions &options) {
                                BundleMeans means{.clock = clock, .history = clusters.history(key)->folder()};
                                means.folder = folder.path();
@@ -139,15 +140,17 @@ protected:
     Theme theme{*qApp, settings};
     ConfinedPrompts prompts;
     SecretVault vault;
-    MainWindow window{MainWindow::Parts{.clusters = clusters,
-                                        .theme = theme,
-                                        .prompts = prompts,
-                                        .settings = settings,
-                                        .extraMenus = {},
-                                        .tryBuiltIn = {},
-                                        .guide = &guide,
-                                        .bundles = &bundles,
-                                        .secrets = &vault}};
+    MainWindow window{
+        MainWindow::Parts{.clusters = clusters,
+                          .theme = theme,
+                          .prompts = prompts,
+                          .settings = settings,
+                          .extraMenus = {},
+                          .tryBuiltIn = {},
+                          .openBundle = [this](const QStringList &paths, MainWindow *) { openedAsBundle = paths; },
+                          .guide = &guide,
+                          .bundles = &bundles,
+                          .secrets = &vault}};
 };
 
 TEST_F(LifetimeTest, EveryPageOutlivesTheLastCluster)
@@ -244,7 +247,6 @@ TEST_P(RandomUse, CrashesNoPageWhileClustersOpenAndClose)
         user.press(Qt::Key_Return);
         act(isShort ? 1 : 4);
         user.closeDialogs();
-        bundles.opened().close();
         for (const ClusterKey key : clusters.keys())
             clusters.close(key);
         release();
@@ -284,9 +286,9 @@ TEST_F(LifetimeTest, ALogOnASlowDriveIsNotTakenForAClusterFile)
     {
         const std::lock_guard hanging(g_slowDrive);
         window.files().openFile(log.fileName());
-        EXPECT_FALSE(bundles.opened().isOpen());
+        EXPECT_TRUE(openedAsBundle.isEmpty());
     }
-    EXPECT_TRUE(waitFor([this] { return bundles.opened().content() != nullptr; }));
+    EXPECT_TRUE(waitFor([this] { return !openedAsBundle.isEmpty(); }));
     EXPECT_TRUE(prompts.errors.empty());
 }
 

@@ -325,7 +325,7 @@ TEST_F(ShellTest, AFileDroppedOnTheChartOpens)
     QCoreApplication::sendEvent(window().windowHandle(), &enter);
     QDropEvent drop(at, Qt::CopyAction, &data, Qt::LeftButton, {});
     QCoreApplication::sendEvent(window().windowHandle(), &drop);
-    EXPECT_TRUE(waitFor([this] { return whole.bundles.opened().content() != nullptr; }));
+    EXPECT_TRUE(waitFor([this] { return !whole.openedAsBundle.isEmpty(); }));
 }
 
 TEST_F(ShellTest, ADragShowsTheStoredBoardFirstAndTheAnswersAfterIt)

@@ -62,7 +62,7 @@ private:
         QTextOption option;
         option.setWrapMode(wraps ? QTextOption::WrapAtWordBoundaryOrAnywhere : QTextOption::NoWrap);
         title.setTextOption(option);
-        title.setFont(m_theme.font(wraps ? Theme::Text::Body : Theme::Text::Mono, wraps));
+        title.setFont(m_theme.font(wraps ? Theme::Text::Body : Theme::Text::Mono));
         title.setText(wraps ? text : QFontMetrics(title.font()).elidedText(text, Qt::ElideLeft, room(index)));
         int height = 0;
         title.beginLayout();

@@ -57,10 +57,7 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
     : Page(context, parent), m_bundles(bundles)
 {
     QVBoxLayout *whole = makeBody();
-    m_report = new BundleReport(
-        [this] { return m_showsFile ? m_opened.content()
-                        : job()     ? job()->content()
-                                    : nullptr; }, m_theme, this);
+    m_report = new BundleReport([this] { return job() ? job()->content() : nullptr; }, m_theme, this);
     makeHeader(*whole);
     makeStatus(*whole);
     m_table = new Card(m_theme, tr("What is collected"), this);
@@ -77,18 +74,6 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
     connect(m_report, &BundleReport::logWanted, this,
             [this](qint64 row) { Q_EMIT wanted({.page = u"logs"_s, .logRow = row}); });
     connect(m_report, &BundleReport::announced, this, &Page::announced);
-    connect(&m_opened, &OpenedBundle::grown, m_report, &BundleReport::forgetFile);
-    connect(&m_opened, &OpenedBundle::changed, this, [this] {
-        if (!m_showsFile)
-            return;
-        m_report->forgetFile();
-        refresh();
-        if (isVisible() && m_opened.content())
-            m_report->focusList();
-    });
-    connect(&m_opened, &OpenedBundle::failed, this,
-            [this](const QString &message) { m_prompts.showError(this, tr("Cannot open the bundle"), message, {}); });
-
     connect(&bundles, &BundleSessions::changed, this, [this](ClusterKey cluster) {
         if (isVisible() && cluster == m_cluster)
             refresh();
@@ -128,18 +113,13 @@ void BundlePage::makeHeader(QBoxLayout &layout)
     m_cancel = makeButton(tr("Ca&ncel"), u"bundleCancel"_s, {});
     tools->addWidget(m_cancel);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
-        if (m_showsFile)
-            takeEscape();
-        else if (BundleJob *running = job())
+        if (BundleJob *running = job())
             running->cancel();
     });
     m_collect = add(tr("&Collect"), u"bundleCollect"_s, tr("Nothing is saved or sent until you have seen it"),
                     &BundlePage::collect);
     m_save =
         add(tr("&Save…"), u"bundleSave"_s, tr("Writes the archive, and searches it for secrets"), &BundlePage::save);
-    m_close = makeButton(tr("Close"), u"bundleClose"_s, {});
-    tools->addWidget(m_close);
-    connect(m_close, &QPushButton::clicked, &m_opened, &OpenedBundle::close);
     for (QPushButton *next : {m_collect, m_save})
         setButtonRole(next, ButtonRole::Primary);
 }
@@ -196,18 +176,12 @@ void BundlePage::showWarnings(const QStringList &warnings)
         m_warnings->setPlainText(text);
 }
 
-void BundlePage::showFile(bool isShown)
-{
-    if (std::exchange(m_showsFile, isShown) != isShown)
-        m_report->forgetFile();
-}
-
 void BundlePage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster))
         m_report->forgetFile();
     m_form->setCluster(m_cluster);
-    if (m_cluster.isOpen() && !m_showsFile)
+    if (m_cluster.isOpen())
         m_bundles.prepare(m_cluster, m_form->options());
     refresh();
 }
@@ -215,10 +189,7 @@ void BundlePage::showCluster(ClusterKey cluster)
 void BundlePage::entered()
 {
     refresh();
-    if (m_showsFile && m_opened.content())
-        m_report->focusList();
-    else
-        (m_collect->isVisible() ? m_collect : m_save->isVisible() ? m_save : m_open)->setFocus();
+    (m_collect->isVisible() ? m_collect : m_save->isVisible() ? m_save : m_open)->setFocus();
 }
 
 void BundlePage::reveal(const Link &link)
@@ -247,14 +218,6 @@ void BundlePage::tick()
     m_form->tick();
 }
 
-bool BundlePage::takeEscape()
-{
-    if (!m_showsFile)
-        return false;
-    m_opened.close();
-    return true;
-}
-
 void BundlePage::setRange(const QDateTime &from, const QDateTime &to)
 {
     leaveSavedBundle();
@@ -272,13 +235,11 @@ void BundlePage::setSummary(GuideMark mark, const QString &text)
 
 void BundlePage::refresh()
 {
-    const BundleJob *const shown = m_showsFile ? nullptr : job();
+    const BundleJob *const shown = job();
     const BundleJob::Phase phase = shown ? shown->phase() : BundleJob::Phase::Idle;
     const bool isIdle = shown && phase == BundleJob::Phase::Idle;
-    const bool isBusy = (m_showsFile && m_opened.isReading()) || phase == BundleJob::Phase::Collecting ||
-                        phase == BundleJob::Phase::Writing;
+    const bool isBusy = phase == BundleJob::Phase::Collecting || phase == BundleJob::Phase::Writing;
     const bool isFinished = phase == BundleJob::Phase::Finished;
-    const bool hasArchive = m_showsFile && m_opened.content();
     m_open->setVisible(!isBusy);
     m_collect->setVisible(isIdle);
     m_cancel->setVisible(isBusy);
@@ -286,10 +247,9 @@ void BundlePage::refresh()
     m_again->setVisible(phase == BundleJob::Phase::Collected || isFinished);
     m_folder->setVisible(isFinished && !shown->result().output.isEmpty());
     m_bar->setVisible(isBusy);
-    m_close->setVisible(hasArchive);
     m_options->setVisible(isIdle);
     m_table->setVisible(isIdle || phase == BundleJob::Phase::Collecting);
-    m_report->setVisible(hasArchive || (shown && !m_table->isVisibleTo(this)));
+    m_report->setVisible(shown && !m_table->isVisibleTo(this));
     m_report->tabs()->setHidden(m_report->isHidden());
     m_title->setVisible(m_report->isHidden());
     m_title->setText(shown ? tr("Collect a bundle") : tr("Bundle"));
@@ -299,10 +259,6 @@ void BundlePage::refresh()
         m_report->forgetFile();
     showWarnings(shown ? shown->warnings() : QStringList());
 
-    if (m_showsFile) {
-        showArchive();
-        return;
-    }
     if (shown)
         showJob(*shown);
     else
@@ -421,23 +377,6 @@ QString BundlePage::resultText(const BundleJob &job)
     const QString saved = tr("Saved as %1 (%2). None of the secrets that Rollcall knows is in it.")
                               .arg(Wording::plain(result.output, 300), bundleSize(result.size));
     return result.isComplete ? saved : QString(saved + u'\n' + gapsText(job));
-}
-
-void BundlePage::showArchive()
-{
-    const BundleJudgement &judgement = m_opened.judgement();
-    const QStringList lines = QStringList{judgement.atEnd.text} + judgement.errors.lines();
-    setSummary(GuideMark::None, m_opened.isReading() ? m_opened.headline().verdict : lines.join(u"\n• "));
-    m_bar->setRange(0, 100);
-    m_bar->setValue(m_opened.percent());
-    if (const BundleContent *content = m_opened.content())
-        m_report->setContent(judgement.findings, content->files(),
-                             judgement.state != State::Unknown &&
-                                 (judgement.errors.total == 0 || judgement.atEnd.works == true));
-    // If it takes a while, there are lines to read meanwhile.
-    const bool hasLines = m_opened.isReading() && m_opened.logs();
-    if (!std::exchange(m_hasShownLines, hasLines) && hasLines && isVisible())
-        Q_EMIT wanted({.page = u"logs"_s, .logRow = 0});
 }
 
 void BundlePage::collect()

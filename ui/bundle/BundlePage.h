@@ -21,7 +21,7 @@ class GuideMarkView;
 class Label;
 
 /// Collects a troubleshooting bundle of one cluster: first the choices, then the progress, and then what was found and
-/// hidden, before anything is saved. Also shows archives that were made elsewhere.
+/// hidden, before anything is saved.
 class BundlePage final : public Page
 {
     Q_OBJECT
@@ -35,13 +35,9 @@ public:
     QString keywords() const override { return tr("support packet, logs, troubleshooting, diagnostics, zip"); }
     /// A link with a time range, or with `new` as its search, leads to a new bundle of the cluster.
     void reveal(const Link &link) override;
-    bool canShowFile() const override { return true; }
-    void showFile(bool isShown) override;
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;
-    /// Closes the opened archive, if it is shown.
-    bool takeEscape() override;
     QWidget *filterField() override;
 
     /// Chooses the time range, such as that of an incident, if no bundle is being made.
@@ -55,7 +51,6 @@ private:
     void leaveSavedBundle();
     void refresh();
     void showJob(const BundleJob &job);
-    void showArchive();
     void setSummary(GuideMark mark, const QString &text);
     /// What could not be collected; empty if nothing failed.
     static QString gapsText(const BundleJob &job);
@@ -67,9 +62,6 @@ private:
     BundleJob *job() const { return m_bundles.of(m_cluster); }
 
     BundleSessions &m_bundles;
-    OpenedBundle &m_opened = m_bundles.opened();
-    bool m_showsFile = false; ///< that one, in place of the cluster's own bundle
-    bool m_hasShownLines = false;
     BundleJob::Phase m_phase = BundleJob::Phase::Idle; ///< shown last
     BundleItemsModel m_items;
 
@@ -78,7 +70,6 @@ private:
     Fold *m_options = nullptr;
     Card *m_warningsCard = nullptr;
     QPlainTextEdit *m_warnings = nullptr;
-    QPushButton *m_close = nullptr;
     QPushButton *m_open = nullptr;
     QPushButton *m_collect = nullptr;
     QPushButton *m_cancel = nullptr;

@@ -7,7 +7,6 @@
 #include "ui/parts/EmptyState.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include <QBoxLayout>
-#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -54,26 +53,18 @@ BundleReport::BundleReport(FileViewer::Source source, const Theme &theme, QWidge
 }
 
 void BundleReport::setContent(const std::vector<BundleFinding> &findings, const std::vector<BundleFile> &files,
-                              bool isJudged)
+                              const QString &ifNone)
 {
     if (files.empty())
         m_tabs->setCurrentIndex(0);
     m_findings.setFindings(findings);
     m_files.setFiles(files);
-    m_empty->setTexts(isJudged ? tr("No lasting failure found in these files.")
-                               : tr("These files are not enough for a verdict."),
-                      {});
-    QSet<int> causes;
-    int problems = 0;
-    for (const BundleFinding &finding : findings) {
-        if (finding.problem >= 0)
-            causes << finding.problem;
-        else if (finding.severity != Severity::Info)
-            ++problems;
-    }
-    problems += int(causes.size());
-    m_tabs->segment(0)->setText(problems == 0 ? tr("Findings") : tr("Findings: %n problem(s)", nullptr, problems));
-    m_tabs->segment(1)->setText(files.empty() ? tr("Files") : u"%1 %L2"_s.arg(tr("Files")).arg(files.size()));
+    m_empty->setTexts(ifNone.isEmpty() ? tr("No lasting failure found in these files.") : ifNone, {});
+    const auto counted = [](const QString &title, std::size_t count) {
+        return count == 0 ? title : u"%1 %L2"_s.arg(title).arg(count);
+    };
+    m_tabs->segment(0)->setText(counted(tr("Findings"), findings.size()));
+    m_tabs->segment(1)->setText(counted(tr("Files"), files.size()));
     for (BundleList *list : {m_findingList, m_fileList}) {
         if (!list->currentIndex().isValid())
             list->setCurrentIndex(list->model()->index(0, 0));

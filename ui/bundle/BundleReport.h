@@ -20,9 +20,9 @@ class BundleReport final : public QWidget
 public:
     BundleReport(FileViewer::Source source, const Theme &theme, QWidget *parent);
 
-    /// `isJudged`: false if the files tell too little for a lack of findings to mean anything.
+    /// `ifNone` explains a lack of findings, unless that means that all is well.
     void setContent(const std::vector<BundleFinding> &findings, const std::vector<BundleFile> &files,
-                    bool isJudged = true);
+                    const QString &ifNone = {});
     /// For the page's toolbar.
     SegmentedSwitch *tabs() const { return m_tabs; }
     /// Null unless a file is shown.

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/ComparePage.h"
+#include "bundle/findings/BundleLayout.h"
 #include "platform/SavedFile.h"
 #include "ui/compare/CompareCards.h"
 #include "ui/models/NodeValues.h"
+#include "ui/models/OpenedBundle.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Card.h"
@@ -18,6 +20,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -45,11 +48,16 @@ ComparePage::ComparePage(const PageContext &context, bool hasGuide, QWidget *par
 
     connect(m_open, &QPushButton::clicked, this, &Page::openWanted);
     connect(m_cancel, &QPushButton::clicked, this, [this] { m_reader.read({Mode::Bundles}); });
-    connect(&m_reader, &CompareReader::changed, this, &ComparePage::showSheet);
+    connect(&m_reader, &CompareReader::changed, this, [this] {
+        if (m_opened && listProducts()) // the files have told which there are
+            read();
+        else
+            showSheet();
+    });
     connect(&m_clusters, &OpenClusters::changed, this, [this](ClusterKey key) {
         if (key != m_cluster || !isVisible() || mode() == Mode::Bundles)
             return;
-        if (listProducts())
+        if (listProducts() || openedFiles() != m_reader.subject().files)
             return read();
         showNotices();
         m_reader.refresh();
@@ -137,6 +145,27 @@ ComparePage::Mode ComparePage::mode() const
     return static_cast<Mode>(m_mode->currentIndex());
 }
 
+bool ComparePage::hasContent() const
+{
+    if (Page::hasContent() || m_opened->isReading())
+        return Page::hasContent();
+    const auto isConfiguration = [](const BundleFile &file) {
+        return file.hasContent() && BundleLayout::isNamedLikeConfiguration(file.path);
+    };
+    // A node without a log or a dump is known from a file of settings.
+    const auto isComparable = [](const BundleNode &node) {
+        return !node.version.isEmpty() || (!node.logFrom.isValid() && node.goroutines.isEmpty());
+    };
+    return std::ranges::count_if(m_opened->judgement().nodes, isComparable) > 1 ||
+           std::ranges::any_of(m_opened->content()->files(), isConfiguration);
+}
+
+QStringList ComparePage::openedFiles() const
+{
+    const auto *timeline = qobject_cast<const Timeline *>(&m_clusters);
+    return m_opened && mode() == Mode::Nodes && !timeline->canGoOn() ? m_opened->paths() : QStringList();
+}
+
 QWidget *ComparePage::filterField()
 {
     return m_filter;
@@ -152,7 +181,7 @@ bool ComparePage::takeEscape()
 bool ComparePage::listProducts()
 {
     QStringList products;
-    if (const ClusterStatePtr state = m_cluster.state()) {
+    if (const ClusterStatePtr state = m_reader.stateOf(m_cluster)) {
         for (const TargetStatePtr &target : state->targets) {
             if (target->settings.isNode() && !products.contains(NodeValues::groupOf(target->settings)))
                 products << NodeValues::groupOf(target->settings);
@@ -198,7 +227,7 @@ void ComparePage::showMismatch(TargetId target)
 void ComparePage::read()
 {
     listProducts();
-    m_reader.read({mode(), m_cluster, m_product->currentData().toString(), m_before, m_after});
+    m_reader.read({mode(), m_cluster, m_product->currentData().toString(), m_before, m_after, openedFiles()});
     m_isAwaited = true;
     showSheet();
     askForSettings();
@@ -242,7 +271,7 @@ CompareSheet ComparePage::shownSheet() const
         sheet.noDifference = matching.rows.empty()
                                  ? tr("No rows here match the filter.")
                                  : tr("No difference matches the filter, but there are matches under All.");
-    if (mode() == Mode::Nodes && m_clusters.isRecorded())
+    if (mode() == Mode::Nodes && m_clusters.isRecorded() && openedFiles().isEmpty())
         sheet.gaps << tr("Whole configurations are never recorded, so the past has only a few settings.");
     return sheet;
 }
@@ -258,11 +287,12 @@ void ComparePage::showSheet()
     m_scope->segment(0)->setText(differences == 0 ? tr("Differences")
                                                   : tr("Differences %1").arg(words::count(differences)));
     m_scope->segment(1)->setText(all == 0 ? tr("All") : tr("All %1").arg(words::count(static_cast<double>(all))));
+    m_mode->segment(int(Mode::Time))->setVisible(Page::hasContent());
     m_scope->setVisible(!isOfBundles);
     m_product->setVisible(mode() == Mode::Nodes && m_product->count() > 1);
     m_files->setVisible(isOfBundles);
     m_export->setEnabled(!isEmpty);
-    m_open->setVisible(!isOfBundles && !m_cluster.isOpen());
+    m_open->setVisible(!isOfBundles && !m_cluster.isOpen() && !m_opened);
     m_cancel->setVisible(isOfBundles && isReading());
     m_empty->setTexts(whole.emptyTitle, whole.emptyText);
     m_empty->setVisible(isEmpty);
@@ -277,8 +307,9 @@ void ComparePage::showSheet()
 
 void ComparePage::exportSheet()
 {
-    const QString heading = mode() == Mode::Bundles
-                                ? u"%1 → %2"_s.arg(QFileInfo(m_before).fileName(), QFileInfo(m_after).fileName())
+    const QString heading =
+        mode() == Mode::Bundles ? u"%1 → %2"_s.arg(QFileInfo(m_before).fileName(), QFileInfo(m_after).fileName())
+        : !m_cluster.isOpen()   ? m_opened->name()
                                 : u"%1, %2"_s.arg(m_clusters.state(m_cluster)->file->name,
                                                   words::fullMoment(m_clusters.state(m_cluster)->utc));
     const auto save = [this, heading, sheet = shownSheet()](const QString &path) {

@@ -26,6 +26,7 @@ public:
     QString title() const override { return tr("Compare"); }
     QString keywords() const override { return tr("differences, configuration, versions, plugins, what changed"); }
     QString subject() const override { return id(); }
+    bool hasContent() const override;
     void reveal(const Link &link) override;
     bool takeEscape() override;
     QWidget *filterField() override;
@@ -38,6 +39,8 @@ private:
     QWidget *makeTools();
     QWidget *makeFiles();
     Mode mode() const;
+    /// The opened files, if their configurations belong to what is shown.
+    QStringList openedFiles() const;
     /// Returns whether another one is chosen now.
     bool listProducts();
     void showMismatch(TargetId target);

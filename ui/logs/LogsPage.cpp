@@ -6,6 +6,7 @@
 #include "ui/logs/LogBrowser.h"
 #include "ui/models/GuideSessions.h"
 #include "ui/models/GuideWords.h"
+#include "ui/models/OpenedBundle.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/EmptyState.h"
@@ -22,7 +23,7 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-LogsPage::LogsPage(const PageContext &context, BundleSessions &bundles, GuideSessions *guide)
+LogsPage::LogsPage(const PageContext &context, BundleSessions *bundles, GuideSessions *guide)
     : Page(context),
       m_bundles(bundles),
       m_guide(guide),
@@ -53,20 +54,21 @@ LogsPage::LogsPage(const PageContext &context, BundleSessions &bundles, GuideSes
     restyle();
     connect(m_open, &QPushButton::clicked, this, &Page::openWanted);
     connect(m_browser, &LogBrowser::compareWanted, this, [this] { Q_EMIT wanted({.page = u"compare"_s}); });
-    connect(&bundles.opened(), &OpenedBundle::grown, this, &LogsPage::refresh);
     connect(m_source, &QComboBox::activated, this, &LogsPage::readLive);
     connect(m_follow, &QPushButton::toggled, this, &LogsPage::refresh);
-    connect(m_cancel, &QPushButton::clicked, &bundles.opened(), &OpenedBundle::close);
+    connect(m_cancel, &QPushButton::clicked, this, [this] { window()->close(); });
     connect(m_allow, &QPushButton::clicked, this, [this] {
         askForHosts(this, m_prompts, m_clusters, m_clusters.awaitedForHosts(m_cluster), [this] { readLive(); });
     });
-    connect(&bundles.opened(), &OpenedBundle::changed, this, [this] {
-        if (!m_showsFile)
-            return;
-        m_follow->setChecked(false);
-        m_browser->clearFilters();
-        refresh();
-    });
+    if (m_opened) {
+        connect(m_opened, &OpenedBundle::changed, this, &LogsPage::refresh);
+        connect(m_opened, &OpenedBundle::grown, this, &LogsPage::refresh);
+    }
+}
+
+bool LogsPage::hasContent() const
+{
+    return !m_opened || m_opened->isReading() || m_opened->canGrow() || m_opened->logs()->size() > 0;
 }
 
 void LogsPage::showCluster(ClusterKey cluster)
@@ -86,7 +88,7 @@ void LogsPage::showCluster(ClusterKey cluster)
 void LogsPage::reveal(const Link &link)
 {
     const bool hasPlace = link.logRow >= 0 || link.from.isValid();
-    if (hasPlace && !m_showsFile)
+    if (hasPlace)
         m_source->setCurrentIndex(link.logRow >= 0 ? 1 : 0);
     readLive();
     if (hasPlace)
@@ -112,19 +114,12 @@ QWidget *LogsPage::filterField()
 
 LogIndexPtr LogsPage::bundleLogs() const
 {
-    const BundleJob *job = m_bundles.of(m_cluster);
-    return m_showsFile ? m_bundles.opened().logs() : job ? job->logs() : nullptr;
+    return m_opened ? m_opened->logs() : job() ? job()->logs() : nullptr;
 }
 
 bool LogsPage::showsBundle() const
 {
-    return m_showsFile || (m_source->currentIndex() == 1 && bundleLogs());
-}
-
-void LogsPage::showFile(bool isShown)
-{
-    if (std::exchange(m_showsFile, isShown) != isShown)
-        m_browser->clearFilters();
+    return m_opened || (m_source->currentIndex() == 1 && bundleLogs());
 }
 
 void LogsPage::readLive()
@@ -136,23 +131,24 @@ void LogsPage::readLive()
 
 void LogsPage::refresh()
 {
-    OpenedBundle &opened = m_bundles.opened();
     const bool isLive = !showsBundle() && m_tails && m_cluster.isOpen();
-    m_source->setVisible(!m_showsFile && m_tails && bundleLogs());
-    const bool canGrow = m_showsFile && opened.canGrow();
-    const bool isReading = m_showsFile && opened.isReading();
+    m_source->setVisible(m_tails && bundleLogs());
+    const bool canGrow = m_opened && m_opened->canGrow();
+    const bool isReading = m_opened && m_opened->isReading();
     m_follow->setVisible(isLive || canGrow);
     m_open->setVisible(!isLive && !isReading);
     m_allow->setVisible(isLive && !m_clusters.awaitedForHosts(m_cluster).agreements.empty());
     m_cancel->setVisible(isReading);
     m_bar->setVisible(isReading);
-    m_bar->setValue(opened.percent());
     m_summary->setVisible(isLive && m_tails->index());
-    opened.setFollowing(canGrow && m_follow->isChecked());
+    if (m_opened) {
+        m_bar->setValue(m_opened->percent());
+        m_opened->setFollowing(canGrow && m_follow->isChecked());
+    }
     m_browser->setFollowing((isLive || canGrow) && m_follow->isChecked());
     if (m_tails)
         m_tails->setFollowing(isLive && m_follow->isChecked());
-    isLive ? showLive() : showFiles();
+    isLive ? showLive() : showBundle();
 }
 
 QStringList LogsPage::clusterNodes() const
@@ -166,19 +162,15 @@ QStringList LogsPage::clusterNodes() const
     return names;
 }
 
-void LogsPage::showFiles()
+void LogsPage::showBundle()
 {
-    const OpenedBundle &opened = m_bundles.opened();
     m_browser->emptyState().setTexts(
-        m_showsFile && opened.isReading() ? opened.headline().verdict : tr("No log entries"),
+        m_opened && m_opened->isReading() ? m_opened->headline().verdict : tr("No log entries"),
         showsBundle() ? QString() : tr("Open a cluster, or drop a bundle or log files on this window."));
     const BundleJudgement none;
-    const BundleJudgement &judgement = m_showsFile ? opened.judgement() : none;
-    const QObject *source = &opened;
-    if (const BundleJob *job = m_bundles.of(m_cluster); job && !m_showsFile)
-        source = job;
-    m_browser->setLogs(source, showsBundle() ? bundleLogs() : nullptr, judgement.focus,
-                       m_showsFile ? QStringList() : clusterNodes());
+    const BundleJudgement &judgement = m_opened ? m_opened->judgement() : none;
+    const QObject *source = job() ? static_cast<const QObject *>(job()) : this;
+    m_browser->setLogs(source, showsBundle() ? bundleLogs() : nullptr, judgement.focus, clusterNodes());
     std::map<qint64, QString> marks;
     for (const BundleEvent &event : judgement.timeline) {
         if (event.severity == Severity::Critical)

@@ -23,8 +23,8 @@ class LogsPage final : public Page
     Q_OBJECT
 
 public:
-    /// Both must outlive this page; `guide` may be null.
-    LogsPage(const PageContext &context, BundleSessions &bundles, GuideSessions *guide);
+    /// Both must outlive this page, and may be null.
+    LogsPage(const PageContext &context, BundleSessions *bundles, GuideSessions *guide);
 
     QString id() const override { return QStringLiteral("logs"); }
     QString title() const override { return tr("Logs"); }
@@ -33,24 +33,24 @@ public:
     void reveal(const Link &link) override;
     bool takeEscape() override;
     QWidget *filterField() override;
-    bool canShowFile() const override { return true; }
-    void showFile(bool isShown) override;
+    bool hasContent() const override;
+    bool showsFiles() const override { return true; }
 
 protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
     bool showsBundle() const;
+    const BundleJob *job() const { return m_bundles ? m_bundles->of(m_cluster) : nullptr; }
     LogIndexPtr bundleLogs() const;
     void readLive();
     void refresh();
     void showLive();
-    void showFiles();
+    void showBundle();
     QStringList clusterNodes() const;
 
-    BundleSessions &m_bundles;
+    BundleSessions *m_bundles;
     GuideSessions *m_guide;
-    bool m_showsFile = false;
     QPointer<LogTails> m_tails;
     QComboBox *m_source;
     QPushButton *m_follow;

@@ -6,15 +6,17 @@
 #include "health/wording/Wording.h"
 #include <QFileInfo>
 #include <map>
+#include <memory>
+#include <optional>
 #include <tuple>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-Result<ClusterInventory> BundleComparison::read(const QString &path, const std::atomic<bool> &isCancelled)
+Result<ClusterInventory> BundleComparison::read(const QStringList &paths, const std::atomic<bool> &isCancelled)
 {
-    const auto files = openFiles({path}, isCancelled);
+    const auto files = openFiles(paths, isCancelled);
     if (!files)
         return files.error();
     ClusterInventory inventory = inventoryOf(*files.value());
@@ -24,6 +26,25 @@ Result<ClusterInventory> BundleComparison::read(const QString &path, const std::
             inventory.unread.value(
                 0, tr("It has no version or configuration of any node. Choose a bundle or a support packet."))};
     return inventory;
+}
+
+ClusterStatePtr BundleComparison::stateOf(const ClusterInventory &files)
+{
+    const auto known = [](const QString &text) { return text.isEmpty() ? std::nullopt : std::optional(text); };
+    auto state = std::make_shared<ClusterState>();
+    state->file = std::make_shared<const ClusterFile>();
+    for (const NodeInventory &node : files.nodes) {
+        auto target = std::make_shared<TargetState>();
+        target->id = TargetId{int(state->targets.size())};
+        target->settings.name = node.name;
+        target->settings.product = node.product;
+        target->settings.role = node.role;
+        target->version = target->build = known(node.version);
+        target->schemaVersion = known(node.schema);
+        target->facts.reachability.kind = Reachability::Kind::Answers;
+        state->targets.push_back(std::move(target));
+    }
+    return state;
 }
 
 /// Translates what compareOverTime() appends to a name.
@@ -79,7 +100,7 @@ CompareSheet BundleComparison::ofFiles(const QString &before, const QString &aft
     QStringList unread;
     for (const QString &path : {before, after}) {
         const QString name = Wording::plain(QFileInfo(path).fileName());
-        Result<ClusterInventory> side = unlessOutOfMemory([&] { return read(path, isCancelled); });
+        Result<ClusterInventory> side = unlessOutOfMemory([&] { return read({path}, isCancelled); });
         if (!side)
             return {.emptyTitle = tr("Cannot read %1").arg(name),
                     .emptyText = Wording::plain(side.error().message, 600)};

@@ -16,9 +16,12 @@ class BundleComparison
 public:
     /// Blocks. If a file cannot be read, the sheet is empty and says why.
     static CompareSheet ofFiles(const QString &before, const QString &after, const std::atomic<bool> &isCancelled);
+    /// Blocks.
+    static Result<ClusterInventory> read(const QStringList &paths, const std::atomic<bool> &isCancelled);
+    /// Stands in for a recording: its nodes have only their names and versions.
+    static ClusterStatePtr stateOf(const ClusterInventory &files);
 
 private:
-    static Result<ClusterInventory> read(const QString &path, const std::atomic<bool> &isCancelled);
     static CompareSheet of(const InventoryComparison &comparison);
     static QString withSide(const QString &node);
 };

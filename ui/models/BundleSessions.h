@@ -4,7 +4,6 @@
 
 #include "bundle/BundleJob.h"
 #include "ui/models/OpenClusters.h"
-#include "ui/models/OpenedBundle.h"
 
 #include <functional>
 #include <map>
@@ -31,7 +30,6 @@ public:
     void prepare(ClusterKey cluster, const BundleOptions &options);
     /// Ends the cluster's job and forgets what it collected. A written archive stays.
     void discard(ClusterKey cluster);
-    OpenedBundle &opened() { return m_opened; }
 
 Q_SIGNALS:
     /// The job made progress, or there is another one or none.
@@ -45,7 +43,6 @@ private:
     };
 
     MakeJob m_makeJob;
-    OpenedBundle m_opened;
     std::map<ClusterKey, Session> m_sessions;
 };
 

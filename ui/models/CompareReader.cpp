@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/CompareReader.h"
+#include "bundle/archive/MemoryLimits.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/BundleComparison.h"
 #include "ui/models/NodeComparison.h"
@@ -59,16 +60,45 @@ void CompareReader::start(bool isAwaited)
         });
         return m_reading.onCancel([isCancelled] { *isCancelled = true; });
     }
-    if (!m_clusters.contains(m_subject.cluster))
+    if (!m_subject.files.isEmpty() && !m_files)
+        return readFiles();
+    const ClusterStatePtr state = stateOf(m_subject.cluster);
+    if (!state)
         return finish({.emptyTitle = tr("No cluster is open"),
                        .emptyText = tr("The settings and software of its nodes appear here, differences first.")});
-    const ClusterStatePtr state = m_clusters.state(m_subject.cluster);
+    const auto compare = [state, product = m_subject.product, files = m_subject.files.isEmpty() ? nullptr : m_files] {
+        CompareSheet sheet = NodeComparison::of(*state, product, files.get());
+        if (files && !files->unread.isEmpty())
+            sheet.gaps << tr("Not read: %1").arg(CompareWords::list(files->unread).text);
+        return sheet;
+    };
     if (m_subject.mode == Mode::Time)
         readEvents(state->utc);
     else if (isAwaited && state->targets.size() <= MostAtOnce)
-        finish(NodeComparison::of(*state, m_subject.product));
+        finish(compare());
     else
-        run([state, product = m_subject.product] { return NodeComparison::of(*state, product); });
+        run(compare);
+}
+
+ClusterStatePtr CompareReader::stateOf(ClusterKey cluster) const
+{
+    return m_clusters.contains(cluster) ? m_clusters.state(cluster) : m_stateOfFiles;
+}
+
+void CompareReader::readFiles()
+{
+    const auto isCancelled = std::make_shared<std::atomic<bool>>();
+    m_reading = runInBackground<Result<ClusterInventory>>(
+        [paths = m_subject.files, isCancelled] {
+            return unlessOutOfMemory([&] { return BundleComparison::read(paths, *isCancelled); });
+        },
+        [this](Result<ClusterInventory> &&read) {
+            m_files = std::make_shared<const ClusterInventory>(
+                read ? std::move(read).value() : ClusterInventory{.nodes = {}, .unread = {read.error().message}});
+            m_stateOfFiles = BundleComparison::stateOf(*m_files);
+            start(true);
+        });
+    m_reading.onCancel([isCancelled] { *isCancelled = true; });
 }
 
 void CompareReader::readEvents(const QDateTime &now)

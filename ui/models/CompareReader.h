@@ -26,6 +26,7 @@ public:
         QString product = {};
         QString before = {}; ///< a path, like `after`
         QString after = {};
+        QStringList files = {}; ///< of the opened bundle, whose configurations add to what the cluster has
         bool operator==(const Subject &) const = default;
     };
 
@@ -35,6 +36,9 @@ public:
     void read(const Subject &subject);
     /// Call when the cluster has changed. The longer a comparison takes, the less often it is repeated.
     void refresh();
+    /// That of the cluster, or else what the files have; may be null.
+    ClusterStatePtr stateOf(ClusterKey cluster) const;
+    const Subject &subject() const { return m_subject; }
     const CompareSheet &sheet() const { return m_sheet; }
     bool isReading() const { return m_reading.isRunning(); }
 
@@ -43,6 +47,7 @@ Q_SIGNALS:
 
 private:
     void start(bool isAwaited);
+    void readFiles();
     void readEvents(const QDateTime &now);
     void run(std::function<CompareSheet()> work);
     void finish(CompareSheet sheet);
@@ -50,6 +55,8 @@ private:
     OpenClusters &m_clusters;
     Subject m_subject;
     CompareSheet m_sheet;
+    std::shared_ptr<const ClusterInventory> m_files; ///< null until they are read
+    ClusterStatePtr m_stateOfFiles;
     Job m_reading;
     QTimer m_rest;
     QElapsedTimer m_took;

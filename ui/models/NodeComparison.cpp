@@ -23,8 +23,8 @@ std::optional<std::size_t> usualValue(const NodeValues::Line &line)
 
 } // namespace
 
-NodeComparison::NodeComparison(const ClusterState &state, const QString &product)
-    : m_values(NodeValues::of(state, product)), m_today(state.utc.toLocalTime().date())
+NodeComparison::NodeComparison(const ClusterState &state, const QString &product, const ClusterInventory *files)
+    : m_values(NodeValues::of(state, product, files)), m_today(state.utc.toLocalTime().date())
 {
     groupNodes();
 }
@@ -101,10 +101,10 @@ TextGrid::Cell NodeComparison::resultOf(const NodeValues::Line &line) const
     return {isVaried ? tr("differs") : tr("not fully compared"), Look::Muted};
 }
 
-CompareSheet NodeComparison::of(const ClusterState &state, const QString &product)
+CompareSheet NodeComparison::of(const ClusterState &state, const QString &product, const ClusterInventory *files)
 {
     using Place = NodeValues::Line::Place;
-    NodeComparison comparison(state, product);
+    NodeComparison comparison(state, product, files);
     NodeValues &values = comparison.m_values;
     if (values.lines.empty())
         return {.emptyTitle = tr("Nothing to compare yet"), .emptyText = values.gaps.join(u' ')};

@@ -12,12 +12,13 @@ class NodeComparison
     Q_DECLARE_TR_FUNCTIONS(NodeComparison)
 
 public:
-    static CompareSheet of(const ClusterState &state, const QString &product);
+    /// `files`: see NodeValues::of().
+    static CompareSheet of(const ClusterState &state, const QString &product, const ClusterInventory *files = nullptr);
 
 private:
     using Group = std::vector<std::size_t>; ///< of nodes
 
-    NodeComparison(const ClusterState &state, const QString &product);
+    NodeComparison(const ClusterState &state, const QString &product, const ClusterInventory *files);
     void groupNodes();
     TextGrid::Column columnOf(const Group &group) const;
     TextGrid::Row rowOf(const NodeValues::Line &line) const;

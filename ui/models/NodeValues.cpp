@@ -23,7 +23,7 @@ class NodeValueReader
     Q_DECLARE_TR_FUNCTIONS(NodeValueReader)
 
 public:
-    NodeValueReader(const ClusterState &state, const QString &group)
+    NodeValueReader(const ClusterState &state, const QString &group, const ClusterInventory *files)
         : m_hasConfig(profileOf(group.section(u'/', 0, 0)).hasClientConfig)
     {
         const ClusterInventory all = inventoryOf(state);
@@ -32,6 +32,8 @@ public:
             if (target->settings.isNode() && isInGroup(target->id)) {
                 m_result.nodes.push_back(target.get());
                 m_nodes.push_back(all.nodes[target->id.index()]);
+                if (files)
+                    addFiles(m_nodes.back(), *files);
             }
         }
         for (const Finding &finding : state.findings) {
@@ -62,6 +64,20 @@ private:
     using Line = NodeValues::Line;
     using Value = NodeValues::Value;
     using Field = std::optional<QString> TargetState::*;
+
+    static void addFiles(NodeInventory &node, const ClusterInventory &files)
+    {
+        const auto stored = std::ranges::find(files.nodes, node.name, &NodeInventory::name);
+        if (stored == files.nodes.end() || !stored->hasSettings())
+            return;
+        node.config = stored->config;
+        node.file = stored->file;
+        node.addresses += stored->addresses;
+        if (node.licence.isEmpty())
+            node.licence = stored->licence;
+        if (!node.plugins && !files.sharesPlugins)
+            node.plugins = stored->plugins;
+    }
 
     bool isLive(std::size_t node) const { return m_result.nodes[node]->facts.reachability.isLive(); }
 
@@ -114,7 +130,8 @@ private:
         note(Kind::Licence, Reason::Unread,
              [this](std::size_t node) { return isLive(node) && m_nodes[node].licence.isEmpty(); });
         note(Kind::Plugin, Reason::Unread, [this](std::size_t node) { return isLive(node) && !m_nodes[node].plugins; });
-        if (std::ranges::any_of(m_result.nodes, [](const TargetState *node) {
+        if (std::ranges::none_of(m_nodes, &NodeInventory::hasSettings) &&
+            std::ranges::any_of(m_result.nodes, [](const TargetState *node) {
                 return profileOf(node->settings.product).lacksCredential(node->settings);
             }))
             m_result.gaps << tr("Reading the configuration and the plugins needs a token.");
@@ -287,9 +304,9 @@ QString NodeValues::groupOf(const TargetSettings &node)
     return node.role.isEmpty() ? node.product : QString(node.product + u'/' + node.role);
 }
 
-NodeValues NodeValues::of(const ClusterState &state, const QString &group)
+NodeValues NodeValues::of(const ClusterState &state, const QString &group, const ClusterInventory *files)
 {
-    return NodeValueReader(state, group).read();
+    return NodeValueReader(state, group, files).read();
 }
 
 bool isMismatch(const Finding &finding)

@@ -7,6 +7,8 @@
 
 namespace rollcall {
 
+struct ClusterInventory;
+
 /// The settings and software of the nodes of one product and role, side by side. Holds no secret.
 struct NodeValues
 {
@@ -35,8 +37,8 @@ struct NodeValues
 
     /// `PRODUCT` or `PRODUCT/ROLE`.
     static QString groupOf(const TargetSettings &node);
-    /// Points into `state`.
-    static NodeValues of(const ClusterState &state, const QString &group);
+    /// Points into `state`. `files` adds what a bundle has of the same nodes; it may be null.
+    static NodeValues of(const ClusterState &state, const QString &group, const ClusterInventory *files = nullptr);
 };
 
 /// Whether the finding says that nodes differ in something that NodeValues has.

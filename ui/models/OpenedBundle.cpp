@@ -3,6 +3,7 @@
 #include "ui/models/OpenedBundle.h"
 
 #include "base/PlainText.h"
+#include "bundle/archive/ContentDevice.h"
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/archive/OpenedFiles.h"
 #include "bundle/archive/Unpacking.h"
@@ -12,6 +13,7 @@
 #include "ui/models/Words.h"
 
 #include <QDirIterator>
+#include <QFile>
 #include <QFileInfo>
 
 namespace rollcall {
@@ -48,6 +50,32 @@ bool hasLooseFiles(const BundleContent &content)
            });
 }
 
+constexpr auto RecordingInBundle = "recording/recording.rollcall"_L1;
+
+/// A recording is a database, which needs a file of its own. False if there is none, or several bundles have one each.
+Result<bool> copyRecording(const BundleContent &content, const QString &to, const ReadProgress &progress)
+{
+    constexpr qint64 MostBytes = qint64(4) << 30;
+    const auto isRecording = [](const BundleFile &file) {
+        return file.hasContent() && file.path.endsWith(RecordingInBundle);
+    };
+    if (std::ranges::count_if(content.files(), isRecording) != 1)
+        return false;
+    const auto from = content.open(std::ranges::find_if(content.files(), isRecording)->path);
+    if (!from)
+        return from.error();
+    QFile copy(to);
+    bool isWritten = copy.open(QFile::WriteOnly | QFile::Unbuffered);
+    for (QByteArray piece; isWritten && !progress.isCancelled && !(piece = from.value()->read(1 << 20)).isEmpty();) {
+        if (copy.pos() > MostBytes)
+            return Error{u"bundle.too_large"_s, u"it is too large"_s};
+        isWritten = copy.write(piece) == piece.size();
+    }
+    if (hasFailed(*from.value()))
+        return Error{u"bundle.unreadable"_s, u"it is damaged"_s};
+    return isWritten ? Result<bool>(true) : Error{u"bundle.unwritable"_s, copy.errorString()};
+}
+
 } // namespace
 
 struct OpenedBundle::Reading
@@ -57,31 +85,25 @@ struct OpenedBundle::Reading
     BundleJudgement judgement;
     QString error;
     bool canGrow = false;
+    Result<bool> hasRecording = false;
 };
 
-OpenedBundle::OpenedBundle()
+OpenedBundle::OpenedBundle(const QStringList &paths)
+    : m_paths(paths),
+      m_name(plainText(QFileInfo(QDir::cleanPath(paths.value(0))).fileName(), 60) +
+             (paths.size() > 1 ? u", …"_s : QString()))
 {
     m_nextLook.setSingleShot(true);
     m_nextLook.callOnTimeout(this, &OpenedBundle::read);
     m_tick.callOnTimeout(this, &OpenedBundle::changed);
-}
-
-void OpenedBundle::open(const QStringList &paths)
-{
-    close();
-    m_name = plainText(QFileInfo(QDir::cleanPath(paths.value(0))).fileName(), 60) +
-             (paths.size() > 1 ? u", …"_s : QString());
-    m_progress = std::make_shared<ReadProgress>();
-    m_paths = paths;
-    read();
     m_tick.start(400ms);
-    Q_EMIT changed();
+    read();
 }
 
 void OpenedBundle::read()
 {
     m_reading = runInBackground<Reading>(
-        [paths = m_paths, progress = m_progress, known = m_stamp] {
+        [paths = m_paths, progress = m_progress, known = m_stamp, recording = recordingPath()] {
             Reading reading;
             reading.stamp = stampOfFiles(paths);
             if (reading.stamp == known)
@@ -91,6 +113,8 @@ void OpenedBundle::read()
                 if (opened) {
                     reading.judgement = judgeContent(*opened.value(), *progress);
                     reading.canGrow = hasLooseFiles(*opened.value());
+                    if (!known)
+                        reading.hasRecording = copyRecording(*opened.value(), recording, *progress);
                 }
                 return opened;
             });
@@ -109,7 +133,6 @@ void OpenedBundle::take(Reading reading)
     m_tick.stop();
     const bool isFirst = isReading();
     if (isFirst && !reading.content) {
-        close();
         Q_EMIT failed(reading.error);
         return;
     }
@@ -127,10 +150,22 @@ void OpenedBundle::take(Reading reading)
     } else if (!m_judgement.unread.contains(reading.error)) {
         m_judgement.unread.prepend(reading.error); // the lines stay while a file is away during its rotation
     }
-    if (isFirst)
-        Q_EMIT changed();
-    else
+    if (!isFirst) {
         Q_EMIT grown();
+    } else if (reading.hasRecording) {
+        m_hasRecording = reading.hasRecording.value();
+        Q_EMIT changed();
+    } else {
+        dropRecording(reading.hasRecording.error().message);
+    }
+}
+
+void OpenedBundle::dropRecording(const QString &why)
+{
+    m_hasRecording = false;
+    m_judgement.unread << u"%1: %2"_s.arg(RecordingInBundle,
+                                          plainText(QString(why).remove(m_folder.path() + u'/'), 600));
+    Q_EMIT changed();
 }
 
 void OpenedBundle::setFollowing(bool isFollowing)
@@ -140,21 +175,6 @@ void OpenedBundle::setFollowing(bool isFollowing)
         m_nextLook.stop();
     else if (!m_reading.isRunning() && !m_nextLook.isActive())
         read();
-}
-
-void OpenedBundle::close()
-{
-    if (!m_progress)
-        return;
-    m_reading = {};
-    m_progress.reset();
-    m_tick.stop();
-    setFollowing(false);
-    m_canGrow = false;
-    m_stamp.reset();
-    m_content.reset();
-    m_judgement = {};
-    Q_EMIT changed();
 }
 
 Headline OpenedBundle::headline() const

@@ -6,6 +6,7 @@
 #include "platform/Job.h"
 #include "ui/models/Headline.h"
 
+#include <QTemporaryDir>
 #include <QTimer>
 #include <optional>
 
@@ -17,19 +18,17 @@ class OpenedBundle final : public QObject
     Q_OBJECT
 
 public:
-    OpenedBundle();
+    /// Starts to read them.
+    explicit OpenedBundle(const QStringList &paths);
 
-    void open(const QStringList &paths);
-    /// Also cancels.
-    void close();
     /// Whether there are loose files among them, as opposed to archives and unpacked bundles.
     bool canGrow() const { return m_canGrow; }
-    /// Reads the files again whenever they have grown or were rotated. Ends when they are closed.
+    /// Reads the files again whenever they have grown or were rotated.
     void setFollowing(bool isFollowing);
 
-    bool isOpen() const { return m_progress != nullptr; }
-    bool isReading() const { return isOpen() && !m_content; }
-    int percent() const { return isOpen() ? m_progress->percent.load() : 0; }
+    bool isReading() const { return !m_content; }
+    int percent() const { return m_progress->percent; }
+    const QStringList &paths() const { return m_paths; }
     const QString &name() const { return m_name; }
     /// Null while it is being read.
     const BundleContent *content() const { return m_content.get(); }
@@ -37,8 +36,14 @@ public:
     /// Its first lines while it is being read; may be null.
     LogIndexPtr logs() const { return isReading() ? m_progress->preview() : m_judgement.logs; }
     Headline headline() const;
+    /// Whether a bundle's recording was copied to recordingPath(), where it stays as long as this object.
+    bool hasRecording() const { return m_hasRecording; }
+    QString recordingPath() const { return m_folder.filePath(QStringLiteral("recording")); }
+    /// Lists it among what was not read.
+    void dropRecording(const QString &why);
 
 Q_SIGNALS:
+    /// The first reading has made progress, or is over.
     void changed();
     /// The followed files were read again.
     void grown();
@@ -52,13 +57,15 @@ private:
 
     QStringList m_paths;
     QString m_name;
-    std::shared_ptr<ReadProgress> m_progress;
+    std::shared_ptr<ReadProgress> m_progress = std::make_shared<ReadProgress>();
+    QTemporaryDir m_folder;
     std::unique_ptr<BundleContent> m_content;
     BundleJudgement m_judgement;
     QTimer m_tick;
     QTimer m_nextLook;
     std::optional<std::size_t> m_stamp; ///< of the files as they were read
     bool m_canGrow = false;
+    bool m_hasRecording = false;
     bool m_isFollowing = false;
     Job m_reading;
 };

@@ -30,6 +30,10 @@ public:
     Job readIncidents(std::function<void(std::shared_ptr<const IncidentSource> &&)> done);
     /// The path of the recording.
     const QString &file() const { return m_path; }
+    /// For the recording in a bundle: when that was made.
+    void setBundledAt(const QDateTime &utc) { m_bundledAt = utc; }
+    /// Whether it ends well before its bundle was made.
+    bool endsEarly() const { return m_end.secsTo(m_bundledAt) > 300; }
 
     std::vector<ClusterKey> keys() const override;
     ClusterStatePtr state(ClusterKey) const override { return m_state; }
@@ -58,6 +62,7 @@ private:
     QString name() const;
 
     QString m_path;
+    QDateTime m_bundledAt;
     std::unique_ptr<RecordingReader> m_reader;
     QTemporaryDir m_folder; ///< for the time series; deleted with this object
     std::unique_ptr<SampleStore> m_samples;

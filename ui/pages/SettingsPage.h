@@ -35,6 +35,7 @@ public:
                  const QList<QAction *> &clusterActions, QAction *keys, QWidget *parent = nullptr);
 
     QString id() const override { return QStringLiteral("settings"); }
+    bool hasContent() const override { return true; }
     QString title() const override { return tr("Settings"); }
     QString keywords() const override { return tr("preferences, options, configure"); }
     void showCluster(ClusterKey cluster) override;

@@ -67,12 +67,6 @@ void Rail::addStretch()
     inset->addWidget(m_offer);
 }
 
-void Rail::setFile(const QString &name, bool isShown)
-{
-    m_file = name;
-    m_showsFile = isShown;
-}
-
 bool Rail::showNote(const QString &note, const QString &offer)
 {
     m_offer->setText(offer);
@@ -100,11 +94,10 @@ void Rail::refresh(ClusterKey cluster, const QString &page)
     for (const auto &[each, button] : m_pages) {
         button->setChecked(each->id() == page);
         button->setLabel(each->title(), each->badge(shown));
-        button->setVisible(m_showsFile ? each->canShowFile() || each == m_pages.back().first
-                                       : !cluster.isValid() || each->id() == page ||
-                                             each->appliesTo(*m_clusters.state(cluster)));
+        button->setVisible(each->hasContent() &&
+                           (!cluster.isValid() || each->id() == page || each->appliesTo(*m_clusters.state(cluster))));
     }
-    if (m_showsFile) {
+    if (!m_file.isEmpty()) {
         m_chooser->setCluster(m_file, tr("Opened file"), false);
     } else if (cluster.isValid()) {
         const auto file = m_clusters.state(cluster)->file;
@@ -157,11 +150,8 @@ void Rail::showChooser()
             menu->addAction(tr("The whole group"), this, [this, group] { Q_EMIT groupWanted(group); });
         }
         menu->addAction(icon, label(state->file->name), this, [this, key] { Q_EMIT clusterWanted(key); })
-            ->setFont(m_theme.font(Theme::Text::Body, key == m_cluster && !m_showsFile));
+            ->setFont(m_theme.font(Theme::Text::Body, key == m_cluster));
     }
-    if (!m_file.isEmpty())
-        m_menu->addAction(tr("%1 (file)").arg(label(m_file)), this, &Rail::fileWanted)
-            ->setFont(m_theme.font(Theme::Text::Body, m_showsFile));
     m_menu->addSeparator();
     m_menu->addActions(m_actions);
     m_menu->popup(m_chooser->mapToGlobal(m_chooser->rect().bottomLeft()));

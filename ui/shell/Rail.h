@@ -25,8 +25,8 @@ public:
     void addStretch();
     /// Shows a text in the free space, and returns whether it fits. `offer` labels a button for a new cluster below it.
     bool showNote(const QString &note, const QString &offer);
-    /// The opened bundle or log; empty: none. Call before refresh().
-    void setFile(const QString &name, bool isShown);
+    /// The opened bundle or log, which is named in place of the cluster. Call before refresh().
+    void setFile(const QString &name) { m_file = name; }
     /// The cluster and its environment, as the chooser names them.
     QString choice() const;
     /// What can be done with a cluster, below the clusters in the chooser's menu.
@@ -42,7 +42,6 @@ Q_SIGNALS:
     /// Empty: all clusters.
     void groupWanted(const QString &group);
     void clusterWanted(rollcall::ClusterKey cluster);
-    void fileWanted();
     void newClusterWanted();
 
 protected:
@@ -55,7 +54,6 @@ private:
     const Theme &m_theme;
     ClusterKey m_cluster;
     QString m_file;
-    bool m_showsFile = false;
     bool m_isNarrow = false;
     QList<QAction *> m_actions;
     QVBoxLayout *m_column;

@@ -81,7 +81,6 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
 
     connect(m_rail, &Rail::pageWanted, this, [this](const QString &id) { go({id}); });
     connect(m_rail, &Rail::clusterWanted, this, &Shell::showCluster);
-    connect(m_rail, &Rail::fileWanted, this, &Shell::showFile);
     connect(m_rail, &Rail::newClusterWanted, this, &Shell::newClusterWanted);
     connect(m_note, &NoticeBar::actionWanted, this, &Shell::newClusterWanted);
     connect(m_rail, &Rail::groupWanted, this, &Shell::showGroup);
@@ -137,7 +136,8 @@ void Shell::start()
     connect(&m_live, &OpenClusters::closed, this, &Shell::leave);
     connect(&m_live, &OpenClusters::changed, this, &Shell::refresh);
     if (m_file) {
-        connect(m_file, &OpenedBundle::changed, this, &Shell::followFile);
+        m_rail->setFile(m_file->name());
+        connect(m_file, &OpenedBundle::changed, this, &Shell::refresh);
         connect(m_file, &OpenedBundle::grown, this, &Shell::refresh);
     }
     connect(&m_timeline, &Timeline::shown, this, [this] {
@@ -152,7 +152,12 @@ void Shell::start()
 void Shell::reset()
 {
     m_visits.clear();
-    enter({m_pages.front()->id()});
+    enter({firstPage()});
+}
+
+QString Shell::firstPage() const
+{
+    return m_pages.front()->hasContent() ? m_pages.front()->id() : u"bundle"_s;
 }
 
 void Shell::follow(ClusterKey cluster)
@@ -167,24 +172,8 @@ void Shell::leave(ClusterKey closed)
 {
     std::erase_if(m_visits, [closed](const Visit &visit) { return visit.place.cluster == closed; });
     if (closed == m_cluster || !m_cluster.isValid())
-        enter({.page = currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id(),
-               .isOfFile = m_showsFile});
+        enter({currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id()});
     refresh();
-}
-
-void Shell::followFile()
-{
-    if (!m_file->isOpen()) {
-        std::erase_if(m_visits, [](const Visit &visit) { return visit.place.isOfFile; });
-        if (m_showsFile)
-            enter({currentPage()->id(), m_cluster});
-    }
-    refresh();
-}
-
-void Shell::showFile()
-{
-    go({.page = u"bundle"_s, .isOfFile = true});
 }
 
 Page *Shell::currentPage() const
@@ -204,13 +193,12 @@ ClusterKey Shell::currentCluster() const
 
 void Shell::showCluster(ClusterKey cluster)
 {
-    if (cluster == m_cluster && !m_showsFile)
+    if (cluster == m_cluster)
         return;
-    if (m_live.keys().size() > 1 || m_showsFile)
+    if (m_live.keys().size() > 1)
         remember(m_cluster.isValid());
-    enter({!cluster.isValid() || m_showsFile || currentPage()->id() == u"node" ? m_pages.front()->id()
-                                                                               : currentPage()->id(),
-           cluster});
+    enter(
+        {!cluster.isValid() || currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id(), cluster});
 }
 
 void Shell::showGroup(const QString &group)
@@ -227,11 +215,9 @@ void Shell::go(const Link &link)
     else if (!m_live.contains(place.cluster))
         return;
     const auto page = std::ranges::find(m_pages, place.page, &Page::id);
-    if (page == m_pages.end() || (place.page == u"node" && m_live.keys().empty()))
+    if (page == m_pages.end() || !(*page)->hasContent() || (place.page == u"node" && m_live.keys().empty()))
         return;
-    place.isOfFile = m_file && m_file->isOpen() && (*page)->canShowFile() &&
-                     (link.isOfFile || (m_showsFile && !link.cluster.isValid()));
-    if (place.page != currentPage()->id() || place.cluster != m_cluster || place.isOfFile != m_showsFile ||
+    if (place.page != currentPage()->id() || place.cluster != m_cluster ||
         (place.target.isValid() && place.target != currentPage()->target()))
         remember(place.moment.isValid() || place.cluster != m_cluster);
     enter(place);
@@ -246,22 +232,18 @@ void Shell::remember(bool isLeavingItsTime)
                              : m_timeline.isRecorded() ? m_timeline.moment()
                                                        : Link::present();
     // Nodes go by name, because their ids change with the cluster file.
-    m_visits.push_back({{.page = currentPage()->id(),
-                         .cluster = m_cluster,
-                         .moment = moment,
-                         .search = currentPage()->subject(),
-                         .isOfFile = m_showsFile},
-                        ViewState(*m_stack->currentWidget())});
+    m_visits.push_back(
+        {{.page = currentPage()->id(), .cluster = m_cluster, .moment = moment, .search = currentPage()->subject()},
+         ViewState(*m_stack->currentWidget())});
 }
 
 void Shell::goBack()
 {
     const Link *last = m_visits.empty() ? nullptr : &m_visits.back().place;
-    if (last && last->isOfFile == m_showsFile && (last->cluster == m_cluster || !last->cluster.isValid()))
+    if (last && (last->cluster == m_cluster || !last->cluster.isValid()))
         retrace();
-    else if (currentPage() != m_pages.front())
-        enter(
-            {.page = m_showsFile ? u"bundle"_s : m_pages.front()->id(), .cluster = m_cluster, .isOfFile = m_showsFile});
+    else if (currentPage()->id() != firstPage())
+        enter({firstPage(), m_cluster});
     else if (m_timeline.isRewound())
         m_timeline.toEnd();
 }
@@ -281,14 +263,12 @@ void Shell::enter(const Link &place)
     const auto found = std::ranges::find(m_pages, place.page, &Page::id);
     const bool canShowAll = found == m_pages.begin() && m_live.keys().size() > 1;
     m_cluster = m_live.contains(place.cluster) ? place.cluster : canShowAll ? ClusterKey{} : currentCluster();
-    m_showsFile = place.isOfFile;
-    if ((!m_cluster.isValid() || m_showsFile) && m_timeline.endsLive())
+    if (!m_cluster.isValid() && m_timeline.endsLive())
         m_timeline.toEnd();
     m_timeline.select(currentCluster());
     if (place.moment.isValid())
         m_timeline.setMoment(place.moment);
     Page *page = *found;
-    page->showFile(m_showsFile);
     page->showCluster(m_cluster);
     m_stack->setCurrentIndex(static_cast<int>(found - m_pages.begin()));
     page->entered();
@@ -335,17 +315,17 @@ void Shell::refresh()
     const ClusterKey current = currentCluster();
     m_timeline.select(current);
     const QString page = currentPage()->id();
-    m_rail->setFile(m_file && m_file->isOpen() ? m_file->name() : QString(), m_showsFile);
+    const bool showsFiles = m_file && (!current.isValid() || currentPage()->showsFiles());
     m_rail->refresh(m_cluster, page == u"node" ? m_pages.front()->id() : page);
-    m_band->setShownPage(m_showsFile ? ClusterKey{} : m_cluster, page == u"guide");
-    const auto [position, step] = m_band->stepOf(page == u"guide" || m_showsFile ? ClusterKey{} : m_cluster);
+    m_band->setShownPage(m_cluster, page == u"guide");
+    const auto [position, step] = m_band->stepOf(page == u"guide" ? ClusterKey{} : m_cluster);
     m_header->setStep(position, step);
-    m_header->setVisible(m_showsFile || current.isValid());
+    m_header->setVisible(showsFiles || current.isValid());
     // While the header shows the past, the strip is the way back on every page.
     const bool isTimed = currentPage()->follows(m_timeline) || m_timeline.isRewound();
-    m_time->setVisible(!m_showsFile && isTimed && m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
+    m_time->setVisible(!showsFiles && isTimed && m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
     m_frame->setVisible(m_timeline.isRewound());
-    if (m_showsFile) {
+    if (showsFiles) {
         m_header->setHeadline(m_file->headline(), {});
     } else if (current.isValid()) {
         const ClusterStatePtr state = m_timeline.state(current);
@@ -406,11 +386,9 @@ void Shell::showAlerts()
     }
     for (const ClusterKey key : m_cluster.isValid() ? m_live.keys() : std::vector<ClusterKey>()) {
         const ClusterStatePtr state = stableOf(m_live.state(key));
-        if ((key != m_cluster || m_showsFile) && state->state == State::Critical && alerts.empty()) {
+        if (key != m_cluster && state->state == State::Critical && alerts.empty()) {
             alerts.push_back(
-                {(m_showsFile ? tr("A live cluster is critical: %1") : tr("Another cluster is critical: %1"))
-                     .arg(Wording::plain(state->file->name, 60)),
-                 tr("Show")});
+                {tr("Another cluster is critical: %1").arg(Wording::plain(state->file->name, 60)), tr("Show")});
             m_alerted = key;
         }
     }
@@ -424,8 +402,7 @@ void Shell::showNote()
 {
     QStringList notes;
     for (const ClusterKey key : m_cluster.isValid() ? std::vector{m_cluster} : m_live.keys()) {
-        if (const QString note = m_timeline.endsLive() && !m_showsFile ? m_live.notice(key) : QString();
-            !note.isEmpty())
+        if (const QString note = m_timeline.endsLive() ? m_live.notice(key) : QString(); !note.isEmpty())
             notes << (m_cluster.isValid() ? note
                                           : tr("%1: %2").arg(Wording::plain(m_live.state(key)->file->name, 60), note));
     }

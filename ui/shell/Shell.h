@@ -47,9 +47,6 @@ public:
     ClusterKey currentCluster() const;
     /// Invalid while the board shows all clusters.
     ClusterKey shownCluster() const { return m_cluster; }
-    /// Whether the opened bundle or log is shown in place of that cluster.
-    bool showsFile() const { return m_showsFile; }
-    void showFile();
     /// Shows the current page for another cluster; invalid: the board of all.
     void showCluster(ClusterKey cluster);
     /// Shows the board of a group of clusters; empty: of all.
@@ -87,7 +84,8 @@ private:
     void enter(const Link &place);
     void follow(ClusterKey cluster);
     void leave(ClusterKey closed);
-    void followFile();
+    /// The board, unless the opened files have none.
+    QString firstPage() const;
     void refresh();
     void showAlerts();
     void showNote();
@@ -99,7 +97,6 @@ private:
     const Theme &m_theme;
     const Notifications *m_notifications;
     const OpenedBundle *m_file;
-    bool m_showsFile = false;
     ClusterKey m_cluster; ///< invalid: all
     std::vector<Page *> m_pages;
     std::deque<Visit> m_visits;
