@@ -92,8 +92,6 @@ void Recordings::openBundle(const QStringList &paths, MainWindow *asker)
         Q_EMIT refused();
     });
     connect(bundle, &OpenedBundle::changed, made, [this, made, bundle] {
-        if (!std::ranges::count(m_windows, made)) // closed, and about to be deleted
-            return;
         if (bundle->hasRecording())
             loadRecordingOf(*made);
         else
@@ -110,10 +108,16 @@ void Recordings::loadRecordingOf(RecordingWindow &made)
         RecordedCluster &recording = made.recording();
         recording.setBundledAt(bundle.judgement().at);
         recording.toEnd();
-        // A board from before the outage would hide it.
-        if (!recording.endsEarly() || bundle.judgement().state != State::Critical)
-            made.window().shell().reset();
-        show(made);
+        const auto arrived = [this, &made, &bundle] {
+            // A board from before the outage would hide it.
+            if (!made.recording().endsEarly() || bundle.judgement().state != State::Critical)
+                made.window().shell().reset();
+            show(made);
+        };
+        if (recording.isPending()) // until then, the board is that of the recording's start
+            connect(&recording, &Timeline::shown, &made, arrived, Qt::SingleShotConnection);
+        else
+            arrived();
     };
     made.recording().load(loaded).keepIn(&made);
 }
@@ -142,7 +146,8 @@ RecordingWindow &Recordings::add(std::unique_ptr<RecordedCluster> recording, std
 
 void Recordings::show(RecordingWindow &made)
 {
-    if (made.window().isVisible())
+    const bool isClosed = std::ranges::count(m_windows, &made) == 0; // and about to be deleted
+    if (isClosed || made.window().isVisible())
         return;
     made.window().show();
     if (made.bar().isVisible())

@@ -1,23 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/BundlePage.h"
-#include "bundle/archive/OpenedFiles.h"
-#include "support/FixtureClusters.h"
+#include "BundleFixture.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
-#include "support/ScriptedPrompts.h"
 #include "support/Settle.h"
 #include "support/StrictMessages.h"
 #include "support/WaitFor.h"
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
-#include "ui/Recordings.h"
 #include "ui/bundle/BundleReport.h"
 #include "ui/bundle/FileViewer.h"
 #include "ui/bundle/FindingViewer.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/compare/ComparePage.h"
 #include "ui/logs/LogBrowser.h"
 #include "ui/models/LogModels.h"
 #include "ui/models/OpenedBundle.h"
@@ -26,7 +22,6 @@
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Speech.h"
-#include "ui/widgets/TimeBar.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -48,164 +43,6 @@ using namespace rollcall::test;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-class BundlePageTest : public testing::Test
-{
-protected:
-    QTemporaryDir scratch;
-    QSettings settings{scratch.filePath(u"settings.ini"_s), QSettings::IniFormat};
-    Theme theme{*qApp, settings};
-    ScriptedPrompts prompts;
-    FakeClock clock;
-    FixtureClusters clusters{clock};
-    std::vector<BundleOptions> made;
-    bool canCollect = true;
-
-    BundleSessions bundles{clusters, [this](ClusterKey, const BundleOptions &options) -> std::unique_ptr<BundleJob> {
-                               made.push_back(options);
-                               return canCollect ? std::make_unique<ScriptedBundle>(options) : nullptr;
-                           }};
-    ClusterKey key;
-    Recordings recordings{theme, prompts, settings, clock};
-    std::unique_ptr<MainWindow> owned;
-
-    /// That of the file which was opened last, if there is one.
-    MainWindow &window()
-    {
-        if (!recordings.windows().empty())
-            return recordings.windows().back()->window();
-        if (!owned) {
-            owned = std::make_unique<MainWindow>(
-                MainWindow::Parts{.clusters = clusters,
-                                  .theme = theme,
-                                  .prompts = prompts,
-                                  .settings = settings,
-                                  .extraMenus = {},
-                                  .tryBuiltIn = {},
-                                  .openBundle = std::bind_front(&Recordings::openBundle, &recordings),
-                                  .bundles = &bundles});
-            owned->resize(1280, 800);
-            owned->show();
-            owned->activateWindow();
-            settle();
-        }
-        return *owned;
-    }
-    BundlePage &open()
-    {
-        window();
-        QTest::keyClick(&window(), Qt::Key_B, Qt::ControlModifier);
-        settle();
-        EXPECT_EQ(window().currentPage()->id(), u"bundle"_s);
-        return *window().findChild<BundlePage *>();
-    }
-    void openCluster() { key = clusters.add(ClusterFixture(u"production"_s, 3, clock)); }
-    ScriptedBundle &job() { return static_cast<ScriptedBundle &>(*bundles.of(key)); }
-    template <class T>
-    T &find(const char *name)
-    {
-        T *found = window().findChild<T *>(QLatin1StringView(name));
-        EXPECT_NE(found, nullptr) << name;
-        return *found;
-    }
-    template <class Button = QPushButton>
-    void click(const char *name)
-    {
-        auto &button = find<Button>(name);
-        EXPECT_TRUE(button.isVisible()) << name;
-        QTest::mouseClick(&button, Qt::LeftButton);
-        settle();
-    }
-    /// Appends, and returns the path.
-    QString writeLog(const QByteArray &lines)
-    {
-        QFile file(scratch.filePath(u"app1.log"_s));
-        EXPECT_TRUE(file.open(QFile::Append));
-        file.write(lines);
-        return file.fileName();
-    }
-    static QByteArray entry(const QByteArray &time, const QByteArray &message)
-    {
-        return R"({"timestamp":"2026-03-03 )" + time + R"(.000 Z","level":"error","msg":")" + message +
-               R"(","worker":"mail","error":"it broke"})" + '\n';
-    }
-    OpenedBundle &opened() { return *window().parts().opened; }
-    void openFile(const QString &path)
-    {
-        window().files().openFile(path);
-        awaitFile(path);
-    }
-    void awaitFile(const QString &path)
-    {
-        ASSERT_TRUE(waitFor([&] {
-            return window().parts().opened && opened().paths().contains(path) && !opened().isReading() &&
-                   window().isVisible() && opened().hasRecording() == window().timeline().end().isValid() &&
-                   !window().timeline().isPending();
-        }));
-        window().resize(1280, 800);
-        window().activateWindow();
-        settle();
-    }
-    /// The pages in the rail, without Settings.
-    std::string rail()
-    {
-        QStringList ids;
-        for (const Page *page : window().shell().pages()) {
-            const auto *button = window().findChild<QWidget *>(u"rail."_s + page->id());
-            if (button && button->isVisible() && page->id() != u"settings")
-                ids << page->id();
-        }
-        return ids.join(u' ').toStdString();
-    }
-    std::string pageAfter(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::ControlModifier)
-    {
-        QTest::keyClick(&window(), key, modifiers);
-        settle();
-        return window().currentPage()->id().toStdString();
-    }
-    static std::string textOf(const QAbstractItemModel &model)
-    {
-        QStringList cells;
-        for (int row = 0; row < model.rowCount(); ++row) {
-            for (int column = 0; column < model.columnCount(); ++column)
-                cells << model.index(row, column).data().toString();
-        }
-        return cells.join(u'|').toStdString();
-    }
-    std::string findings() { return textOf(*find<QListView>("bundleFindings").model()); }
-    std::string comparison()
-    {
-        EXPECT_EQ(pageAfter(Qt::Key_R), "compare");
-        EXPECT_TRUE(waitFor([this] { return !find<ComparePage>("compare").isReading(); }));
-        click<QAbstractButton>("compareAll");
-        std::string text;
-        for (const auto *view : window().currentPage()->findChildren<QTableView *>())
-            text += textOf(*view->model());
-        return text;
-    }
-    /// A folder with the files of a released bundle, after `change`.
-    QString unpacked(const std::function<void(const QString &path, QByteArray &content)> &change)
-    {
-        const auto files = openFiles({dataPath(u"released/0.4.0/stored/bundle.zip"_s)});
-        const QDir folder(scratch.filePath(u"unpacked"_s));
-        for (const BundleFile &each : files.value()->files()) {
-            if (!each.hasContent())
-                continue;
-            QByteArray content = files.value()->read(each.path).value();
-            change(each.path, content);
-            QFile file(folder.filePath(each.path));
-            EXPECT_TRUE(folder.mkpath(QFileInfo(file).path()) && file.open(QFile::WriteOnly));
-            file.write(content);
-        }
-        return folder.path();
-    }
-    bool showsLines(int count)
-    {
-        return waitFor([&] { return find<QTableView>("logLines").model()->rowCount() == count; });
-    }
-    QString currentLine() { return find<QTableView>("logLines").currentIndex().data().toString(); }
-    QString summary() { return find<QLabel>("bundleSummary").text(); }
-};
 
 TEST_F(BundlePageTest, SaysWhatItIsForWithoutACluster)
 {
@@ -352,94 +189,6 @@ TEST_F(BundlePageTest, OpensAnArchiveFromElsewhere)
     EXPECT_THAT(window().findChild<QTextEdit *>(u"logDetails"_s)->toPlainText().toStdString(), isHidden);
     window().findChild<QLineEdit *>(u"logSearch"_s)->setText(u"INVALID port"_s);
     EXPECT_TRUE(waitFor([lines] { return lines->model()->rowCount() == 1; }));
-}
-
-TEST_F(BundlePageTest, ABundleOpensAsTheClusterThatItWas)
-{
-    openCluster();
-    openFile(dataPath(u"released/0.4.0/stored/bundle.zip"_s));
-    EXPECT_EQ(window().currentPage()->id(), u"board"_s);
-    EXPECT_EQ(rail(), "board incidents trends compare gossip logs bundle");
-    EXPECT_THAT(find<QLabel>("verdict").text().toStdString(), testing::StartsWith("node2 is down"));
-    EXPECT_EQ(find<QAbstractButton>("rail.clusters").accessibleName(), u"bundle.zip, Opened file"_s);
-    EXPECT_TRUE(window().shell().timeBar().isVisible());
-    EXPECT_EQ(pageAfter(Qt::Key_T), "trends");
-    EXPECT_EQ(pageAfter(Qt::Key_G), "gossip");
-    EXPECT_THAT(comparison(), testing::HasSubstr("SqlSettings.MaxOpenConns")) << "which no recording has";
-    EXPECT_EQ(pageAfter(Qt::Key_J), "logs");
-    EXPECT_TRUE(waitFor([this] { return find<QTableView>("logLines").model()->rowCount() > 0; }));
-    EXPECT_FALSE(window().shell().timeBar().isVisible());
-    EXPECT_EQ(pageAfter(Qt::Key_H), "board");
-    EXPECT_THAT(find<QLabel>("verdict").text().toStdString(), testing::StartsWith("node2 is down"));
-
-    const QString copy = opened().recordingPath();
-    find<QAction>("close").trigger();
-    EXPECT_TRUE(recordings.windows().empty());
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    EXPECT_FALSE(QFile::exists(copy));
-    EXPECT_TRUE(clusters.contains(key));
-}
-
-TEST_F(BundlePageTest, ListsOnlyWhatTheBoardLacksAndCountsThat)
-{
-    openFile(dataPath(u"released/0.4.0/stored/bundle.zip"_s));
-    ASSERT_EQ(pageAfter(Qt::Key_B), "bundle");
-    EXPECT_THAT(findings(), testing::Not(testing::HasSubstr("node2 is down")));
-    EXPECT_THAT(findings(), testing::HasSubstr("store files in a local folder"));
-    EXPECT_THAT(findings(), testing::HasSubstr("lost contact with other nodes"));
-    EXPECT_EQ(find<SegmentedSwitch>("bundleTabs").segment(0)->text(),
-              u"Findings %1"_s.arg(find<QListView>("bundleFindings").model()->rowCount()));
-    for (const BundleFinding &finding : opened().judgement().findings)
-        EXPECT_THAT(finding.evidence.join(u'\n').toStdString(),
-                    testing::Not(testing::ContainsRegex("report\\.json: |values: ")));
-
-    const std::string atEnd = findings();
-    window().timeline().setMoment(window().timeline().outline().begin);
-    ASSERT_TRUE(waitFor([this] { return !window().timeline().isPending(); }));
-    EXPECT_EQ(findings(), atEnd);
-}
-
-TEST_F(BundlePageTest, TheBundlesOfEarlierReleasesOpenOnTheirBoards)
-{
-    for (const QString &release : {u"0.1.0"_s, u"0.2.0"_s, u"0.3.0"_s}) {
-        openFile(dataPath(u"released/%1/stored/bundle.zip"_s.arg(release)));
-        EXPECT_EQ(window().currentPage()->id(), u"board"_s) << qPrintable(release);
-        EXPECT_EQ(window().timeline().state(window().currentCluster())->state, State::Critical) << qPrintable(release);
-    }
-}
-
-TEST_F(BundlePageTest, ADamagedRecordingLeavesTheRestReadable)
-{
-    openFile(unpacked([](const QString &path, QByteArray &content) {
-        if (path.startsWith(u"recording/"))
-            content.truncate(5000);
-    }));
-    EXPECT_EQ(rail(), "compare logs bundle");
-    EXPECT_THAT(opened().headline().gaps.toStdString(), testing::HasSubstr("recording/recording.rollcall: "));
-    EXPECT_THAT(findings(), testing::HasSubstr("node2 is down"));
-    EXPECT_TRUE(prompts.errors.empty());
-}
-
-TEST_F(BundlePageTest, ABoardFromLongBeforeAnOutageDoesNotComeFirst)
-{
-    openFile(unpacked([](const QString &path, QByteArray &content) {
-        if (!path.startsWith(u"recording/"))
-            content.replace("2027-01-01", "2027-01-02");
-    }));
-    EXPECT_EQ(window().currentPage()->id(), u"bundle"_s);
-    EXPECT_EQ(pageAfter(Qt::Key_H), "board");
-    EXPECT_THAT(speech::textIn(*window().currentPage()).toStdString(), testing::HasSubstr("The bundle was made later"));
-}
-
-TEST_F(BundlePageTest, ASupportPacketHasOnlyThePagesThatItFills)
-{
-    openCluster();
-    openFile(dataPath(u"logs/packet-in-zip.zip"_s));
-    EXPECT_EQ(rail(), "compare logs bundle");
-    EXPECT_EQ(pageAfter(Qt::Key_H), "bundle");
-    EXPECT_THAT(comparison(), testing::HasSubstr("ServiceSettings.SiteURL"));
-    EXPECT_EQ(pageAfter(Qt::Key_Escape, {}), "bundle");
-    EXPECT_EQ(pageAfter(Qt::Key_Escape, {}), "bundle");
 }
 
 TEST_F(BundlePageTest, ACollectedBundleOutlastsAnOpenedOneAndIsOnlyDiscardedOnRequest)

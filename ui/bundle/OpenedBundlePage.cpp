@@ -56,6 +56,7 @@ OpenedBundlePage::OpenedBundlePage(const PageContext &context, const Timeline &t
             [this](qint64 row) { Q_EMIT wanted({.page = u"logs"_s, .logRow = row}); });
     connect(m_report, &BundleReport::announced, this, &Page::announced);
     connect(m_opened, &OpenedBundle::grown, m_report, &BundleReport::forgetFile);
+    connect(m_opened, &OpenedBundle::grown, this, &OpenedBundlePage::refresh);
     connect(m_opened, &OpenedBundle::changed, this, [this] {
         refresh();
         if (m_opened->content() && isVisibleTo(window()))
@@ -108,9 +109,13 @@ void OpenedBundlePage::refresh()
     m_listed = judgement.findings;
     const bool isRest =
         m_board && std::erase_if(m_listed, [this](const BundleFinding &each) { return isOnBoard(each, *m_board); }) > 0;
-    const QStringList lines = QStringList{judgement.atEnd.text} + judgement.errors.lines();
-    m_summary->setText(lines.join(u"\n• ") +
-                       (isRest ? QString(u'\n' + tr("What the Board shows is not repeated here.")) : QString()));
+    QString summary = (QStringList{judgement.atEnd.text} + judgement.errors.lines()).join(u"\n• ");
+    const auto wasChecked = [](const BundleNode &node) { return !node.state.isEmpty(); };
+    if (isRest)
+        summary += u'\n' + tr("What the Board shows is not repeated here.");
+    else if (!m_opened->hasRecording() && std::ranges::any_of(judgement.nodes, wasChecked))
+        summary += u'\n' + tr("There is no Board, because this bundle has no usable recording of the cluster.");
+    m_summary->setText(summary);
     const bool isJudged =
         judgement.state != State::Unknown && (judgement.errors.total == 0 || judgement.atEnd.works == true);
     m_report->setContent(m_listed, content->files(),
