@@ -8,6 +8,7 @@
 #include "postgres/Access.h"
 #include "probe/ProbeRun.h"
 #include "products/PostgresStatus.h"
+#include "products/Product.h"
 #include "setup/AccessHelp.h"
 #include "setup/Recognition.h"
 #include "setup/RelatedServers.h"
@@ -15,6 +16,7 @@
 #include "trust/Agreements.h"
 #include "trust/SecretGate.h"
 
+#include <QHostAddress>
 #include <QTimer>
 
 namespace rollcall {
@@ -46,6 +48,7 @@ struct ConnectionTest::Private
     bool isUnlicensed = false;
     std::unique_ptr<SecretGate> gate;
     std::vector<ProbeSpecPtr> rights; ///< still to be asked
+    ProbeSpecPtr hello;
     QStringList readable;
     QStringList forbidden;
     QStringList unanswered;
@@ -106,6 +109,8 @@ void ConnectionTest::begin()
         if (probe->isHttp() && (probe->session || !probe->http().secretHeaders.empty()) &&
             !AccessHelp::subjectOf(probe->id).isEmpty())
             d->rights.push_back(probe);
+        if (probe->id == u"websocket.hello" && !QHostAddress(d->settings.name).isNull())
+            d->hello = probe;
     }
     if (!first) {
         reportMissingSecret();
@@ -179,7 +184,7 @@ bool ConnectionTest::reportMissingSecret()
 void ConnectionTest::askNextRight()
 {
     if (d->rights.empty())
-        return reportRights();
+        return d->hello ? askHostname() : reportRights();
     const ProbeSpecPtr probe = d->rights.front();
     d->rights.erase(d->rights.begin());
     d->run = std::make_unique<ProbeRun>();
@@ -203,6 +208,23 @@ void ConnectionTest::askNextRight()
              : answer.status == 403 ? d->forbidden
                                     : d->unanswered) += AccessHelp::subjectOf(probe->id);
         askNextRight();
+    });
+}
+
+/// A single server has no member list that would name it.
+void ConnectionTest::askHostname()
+{
+    d->run = std::make_unique<ProbeRun>();
+    d->run->begin(d->means, d->hello, [this](ProbeResult &&result, bool) {
+        Answer answer;
+        answer.spec = d->hello;
+        answer.result = std::move(result);
+        const Observation observation = productNamed(d->settings.product)->read(answer);
+        for (const Fact &fact : observation.facts) {
+            if (const auto *own = std::get_if<HostnameFact>(&fact))
+                m_hostname = own->name;
+        }
+        reportRights();
     });
 }
 

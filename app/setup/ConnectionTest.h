@@ -20,6 +20,8 @@ public:
     ~ConnectionTest() override;
 
     const ConnectionReport &report() const { return m_report; }
+    /// What a node that is only known by its address calls itself, as untrusted text; empty if it did not say.
+    const QString &hostname() const { return m_hostname; }
     bool isFinished() const { return m_isFinished; }
 
 Q_SIGNALS:
@@ -31,12 +33,14 @@ private:
     bool reportMissingSecret();
     void askNextRight();
     void reportRights();
+    void askHostname();
     void reportDatabase(const QByteArray &answer);
     void finish();
 
     struct Private;
     std::unique_ptr<Private> d;
     ConnectionReport m_report;
+    QString m_hostname;
     bool m_isFinished = false;
 };
 

@@ -510,7 +510,12 @@ void Discovery::tryCredential(const TypedCredential &credential)
         single.nodes = {entry->node};
         entry->isBusy = true;
         entry->test = std::make_unique<ConnectionTest>(m_means, single, TargetId{0}, *m_route, true);
-        connect(entry->test.get(), &ConnectionTest::changed, this, [this, entry] {
+        connect(entry->test.get(), &ConnectionTest::changed, this, [this, entry, secret = credential.secret] {
+            // A secret that comes back as a name must not reach the cluster file.
+            if (const QString name = entry->test->hostname().left(100);
+                entry->address.name.isEmpty() && isHost(name) &&
+                !entry->test->hostname().toUtf8().contains(secret.reveal()))
+                entry->node.name = name;
             entry->report = entry->test->report();
             entry->isBusy = !entry->test->isFinished();
             Q_EMIT changed();

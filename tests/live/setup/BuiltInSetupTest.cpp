@@ -59,6 +59,17 @@ TEST_F(BuiltInSetup, OneAddressLeadsToAllNodesAndTheTokenStaysOutOfTheFile)
     EXPECT_THAT(text(), HasSubstr("already exists"));
 }
 
+TEST_F(BuiltInSetup, ASingleServerAtAnAddressGetsItsHostName)
+{
+    serve({.product = u"mattermost-free"_s});
+    open(served.nodes[0].url.toString());
+    EXPECT_EQ(found().file().nodes.at(0).name, u"127.0.0.2"_s);
+    found().tryCredential({Secret(token()), {}});
+    settle();
+    EXPECT_EQ(found().file().nodes.at(0).name, u"mm-node-1"_s);
+    EXPECT_EQ(found().file().nodes.at(0).url, served.nodes[0].url);
+}
+
 TEST_F(BuiltInSetup, EnterTestsATokenAndGoesOnOnceItWorks)
 {
     serve();
