@@ -192,8 +192,9 @@ void Application::Private::openDemo(const QString &product, const QString &relea
     if (hasDemo() || rehearsal)
         return;
     demoProduct = product;
-    demoRelease = release.isEmpty() ? DemoCluster::releases().first() : release;
-    demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = product, .version = demoRelease});
+    demoRelease = release.isEmpty() ? DemoCluster::supportedRelease() : release;
+    demo = std::make_unique<DemoCluster>(
+        DemoCluster::Options{.product = product, .version = demoRelease, .isRealistic = true});
     // Only the usual product gets a process of its own, which outlasts a crash of this program.
     if (product == "mattermost"_L1)
         joinRehearsal(release, true);
@@ -212,9 +213,8 @@ void Application::Private::serveDemo()
         return;
     }
     watchDemo(demo->clusterFile(),
-              QT_TRANSLATE_NOOP(
-                  "Application",
-                  "This is a demonstration. Break something in the Faults menu, or try another product there."));
+              QT_TRANSLATE_NOOP("Application", "This is a demonstration with a made-up past. Break something in the "
+                                               "Faults menu, or try another product there."));
 }
 
 /// `isStarted`: starts one if none runs.
@@ -222,6 +222,7 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
 {
     RehearsalClient::Options options;
     options.release = release;
+    options.arguments = {u"--realistic"_s};
     options.product = u"mattermost"_s;
     rehearsal = std::make_unique<RehearsalClient>(clock, options);
     QObject::connect(rehearsal.get(), &RehearsalClient::opened, &context, [this] {
@@ -229,9 +230,10 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
         const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
         settings.setValue(RehearsalKey, true);
         watchDemo(file ? file.value() : QByteArray(),
-                  QT_TRANSLATE_NOOP("Application",
-                                    "This is a demonstration. Break something in the Faults menu, or rehearse an "
-                                    "upgrade in the Guide."));
+                  QT_TRANSLATE_NOOP(
+                      "Application",
+                      "This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an "
+                      "upgrade in the Guide."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
@@ -416,8 +418,10 @@ ExtraAction Application::Private::productMenu()
     menu.title = QCoreApplication::translate("Application", "Restart As");
     menu.toolTip =
         QCoreApplication::translate("Application", "Restarts the built-in cluster as another product or version");
+    const QStringList releases{DemoCluster::supportedRelease(), DemoCluster::releases().first(),
+                               DemoCluster::releases().last()};
     for (const QString &product : DemoCluster::products()) {
-        for (const QString &release : product == u"mattermost" ? DemoCluster::releases() : QStringList{QString()}) {
+        for (const QString &release : product == u"mattermost" ? releases : QStringList{QString()}) {
             ExtraAction action;
             action.title = QString(nameOf(product) + u' ' + release).trimmed();
             // After the menu has closed: it belongs to the cluster that goes.

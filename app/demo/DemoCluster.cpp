@@ -87,6 +87,7 @@ struct DemoCluster::Private
             return;
         stage.logBytes = wanted.logBytes;
         stage.hasUsers = wanted.hasUsers;
+        stage.isRealistic = wanted.isRealistic;
         rows = product->faults();
         scenery = product->make(stage, std::clamp(wanted.nodes.value_or(product->usualNodes), 1, MaxNodes));
     }
@@ -221,7 +222,8 @@ QByteArray DemoCluster::clusterFile() const
     members.insert(members.end(), {{"interval", "\"5s\""}, {"timeout", "\"3s\""}, {"retryAfter", "\"2s\""}});
     // A quarter of an hour away from where a leak begins.
     if (isMattermost)
-        members.emplace_back("rules", R"({ "goroutineThreshold": 2000 })");
+        members.emplace_back("rules", d->stage.isRealistic ? R"({ "goroutineThreshold": 25000 })"
+                                                           : R"({ "goroutineThreshold": 2000 })");
     for (const auto &own : part.shared) {
         const auto usual = std::find_if(members.begin(), members.end(),
                                         [&own](const auto &member) { return member.first == own.first; });
@@ -254,6 +256,11 @@ QStringList DemoCluster::products()
 QStringList DemoCluster::releases()
 {
     return {Releases.begin(), Releases.end()};
+}
+
+QString DemoCluster::supportedRelease()
+{
+    return u"11.7.8"_s; // before 11.7.9, which scripts upgrade to, also on a cluster that a window has started
 }
 
 bool DemoCluster::isRelease(const QString &version)

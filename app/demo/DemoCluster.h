@@ -31,6 +31,8 @@ public:
     /// The versions of Mattermost to choose from: the usual one, which is a current extended release, first; the
     /// recorded one last. Others of the same minor versions are accepted, too.
     static QStringList releases();
+    /// One that still has support, and patches to upgrade to.
+    static QString supportedRelease();
     static bool isRelease(const QString &version);
 
     struct Options
@@ -42,8 +44,11 @@ public:
         bool canary = false;                            ///< whether its cluster file has one (Mattermost only)
         qint64 logBytes = 0;                            ///< at least so long is the log of each Mattermost node
         bool hasUsers = true;                           ///< false: Mattermost counts only the requests that really come
-        unsigned seed = 1;                              ///< of everything that moves
-        Clock *clock = nullptr;                         ///< what its moves, delays and dates go by; null: the real one
+        /// Mattermost has the connections and the mix of requests of a real site. The usual mix makes every activity so
+        /// busy that a single check can judge it.
+        bool isRealistic = false;
+        unsigned seed = 1;      ///< of everything that moves
+        Clock *clock = nullptr; ///< what its moves, delays and dates go by; null: the real one
     };
 
     /// One entry of the Faults menu.

@@ -70,6 +70,7 @@ public:
     bool listen();
 
     bool has(Trouble trouble) const { return m_troubles.contains(trouble); }
+    bool isRealistic() const { return m_world.isRealistic; }
     bool lacksLicence() const { return m_world.isFree || has(Trouble::LicenceMissing); }
     bool lacksDatabase() const { return has(Trouble::DatabaseUnhealthy) || has(Trouble::PrimaryDown); }
     void add(Trouble trouble);

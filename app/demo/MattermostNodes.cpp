@@ -156,7 +156,8 @@ public:
                   .schema = Schema(stage.mattermost),
                   .nodeChanged = [&stage] { stage.nodeChanged(); },
                   .logBytes = stage.logBytes,
-                  .isFree = isFree},
+                  .isFree = isFree,
+                  .isRealistic = stage.isRealistic && !isFree},
           m_proxy(stage.clock)
     {
         std::vector<Backend *> backends;

@@ -30,6 +30,12 @@ QByteArray family(const QByteArray &name, const QByteArray &help, const QByteArr
     return "# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n" + name + " " + goNumber(value) + "\n";
 }
 
+/// Multiplies its connections and goroutines.
+double crowdOf(const DemoNode &node)
+{
+    return node.isRealistic() ? 13 : 1;
+}
+
 } // namespace
 
 double NodeMetrics::websockets() const
@@ -37,7 +43,8 @@ double NodeMetrics::websockets() const
     // Clients come back within a minute of its start; out of the rotation those that are there stay.
     const double served = m_node.life().timeInRotation();
     const double arrived = std::min(1.0, served / 60);
-    return std::round(arrived * (38 + m_node.index() % 3 + 2 * std::sin(2 * std::numbers::pi * served / 900))) +
+    return std::round(arrived * crowdOf(m_node) *
+                      (38 + m_node.index() % 3 + 2 * std::sin(2 * std::numbers::pi * served / 900))) +
            static_cast<double>(m_node.messaging().openSockets());
 }
 
@@ -94,11 +101,11 @@ void NodeMetrics::fillMetrics(HttpAnswer &answer) const
 
 HttpAnswer NodeMetrics::dump(bool isFull) const
 {
-    constexpr int Idle = 60;
+    const int idle = static_cast<int>(60 * crowdOf(m_node));
     const int total = static_cast<int>(goroutines());
     const int sockets = static_cast<int>(websockets());
     return goroutineDump(
-        {total, sockets, m_leakingSince || m_node.has(Trouble::VersionLeaks) ? total - 3 * sockets - Idle : 0}, isFull);
+        {total, sockets, m_leakingSince || m_node.has(Trouble::VersionLeaks) ? total - 3 * sockets - idle : 0}, isFull);
 }
 
 double NodeMetrics::goroutines() const
@@ -107,14 +114,16 @@ double NodeMetrics::goroutines() const
     const double turn = 2 * std::numbers::pi * time;
     const double breath =
         1 + 0.03 * std::sin(turn / 47 + m_node.index()) + 0.015 * std::sin(turn / 11 + 2 * m_node.index());
-    double count = (58 + m_node.index() % 5) * breath + 3 * websockets();
+    const double crowd = crowdOf(m_node);
+    double count = crowd * (58 + m_node.index() % 5) * breath + 3 * websockets();
     if (m_node.has(Trouble::VersionMismatch) || m_node.has(Trouble::GoroutinesOverThreshold))
         count *= 4.2;
     if (const auto since = m_node.since(Trouble::VersionLeaks))
-        count += 8 * std::chrono::duration<double>(m_world.clock.now() - *since).count();
+        count += 8 * crowd * std::chrono::duration<double>(m_world.clock.now() - *since).count();
     if (m_leakingSince) {
         // 3.8: over three times its peers whatever both breathe.
-        count = count * 3.8 + 1.5 * std::chrono::duration<double>(m_world.clock.now() - *m_leakingSince).count();
+        count =
+            count * 3.8 + 1.5 * crowd * std::chrono::duration<double>(m_world.clock.now() - *m_leakingSince).count();
     }
     return std::round(count);
 }

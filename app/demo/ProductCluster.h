@@ -47,6 +47,7 @@ public:
     Release mattermost;
     GossipMode gossip;
     bool hasUsers = true;
+    bool isRealistic = false;
     qint64 logBytes = 0;                       ///< at least so long is the log of each Mattermost node
     std::function<void()> nodeChanged = [] {}; ///< told when the state of a node changes by itself
 

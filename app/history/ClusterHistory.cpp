@@ -126,9 +126,7 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     const bool hasRates = m_wantsPastRates && state->activities && state->startedAt.secsTo(state->utc) >= 10;
     if (hasRates || (m_wantsPast && !state->isFirstSweep && std::ranges::none_of(state->targets, awaitsMetrics))) {
         m_wantsPastRates = std::exchange(m_wantsPast, false);
-        m_samples->add(hasRates ? simulatedRates(*state) : simulatedPast(*state));
-        m_samples->flush(state->utc.toMSecsSinceEpoch());
-        Q_EMIT m_samples->backfilled();
+        fill(u"simulation"_s, hasRates ? simulatedRates(*state) : simulatedPast(*state), [](bool) {}).keepIn(this);
     }
     m_isWatching = !state->isPaused;
     if (!m_book->isDue(*state))

@@ -37,7 +37,8 @@ public:
     const QString &folder() const { return m_folder; }
     SeriesSource &series() const;
     /// Stores simulatedPast() once the first sweep is over.
-    void simulatePast() { m_wantsPast = true; }
+    void simulatePast() { m_wantsPast = m_isSimulated = true; }
+    bool hasSimulatedPast() const { return m_isSimulated; }
     /// The raw answers of the last 24 hours, and the state changes of the last 90 days.
     FlightRecorder &recorder() const;
     /// Oldest first.
@@ -123,6 +124,7 @@ private:
     std::unique_ptr<FlightRecorder> m_recorder;
     Job m_loading;
     Job m_forgetting;
+    bool m_isSimulated = false;
     bool m_wantsPast = false;
     bool m_wantsPastRates = false;
     Job m_takingOver;                 ///< checking whether the other copy of the program has ended

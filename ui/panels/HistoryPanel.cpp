@@ -144,6 +144,8 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
     m_share->setTextOrHide(total.share() ? total.percent(style) : QString());
     if (!total.share())
         m_watched->setText(tr("Availability appears here once the cluster has been watched."));
+    else if (const ClusterHistory *history = m_clusters.history(m_cluster); history && history->hasSimulatedPast())
+        m_watched->setText(tr("available · this month is made up"));
     else if (availability.unwatched() > total.watched)
         m_watched->setText(tr("available · watched for only %1").arg(style.length(total.watched)));
     else
@@ -216,7 +218,10 @@ void HistoryPanel::showPresent()
 {
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     CardLines lines;
+    std::optional<bool> wasPast;
     for (const OutlookLine &each : comingUp(*state, m_releases, localPeriodStyle())) {
+        if (std::exchange(wasPast, each.isPast) != each.isPast)
+            lines.push_back({CardLine::Kind::Section, each.isPast ? tr("Overdue") : tr("Coming up")});
         lines.push_back({CardLine::Kind::Check,
                          each.text,
                          {},
@@ -228,8 +233,6 @@ void HistoryPanel::showPresent()
                              .link = {.page = u"guide"_s,
                                       .search = isSingleServer(*state) ? u"upgrade-with-downtime"_s : u"upgrade"_s}});
     }
-    if (!lines.empty())
-        lines.insert(lines.begin(), {CardLine::Kind::Section, tr("Coming up")});
     m_coming->setLines(lines);
     m_membership->setLines(m_hasMembership ? membershipOf(*state) : CardLines());
     if (isSingleServer(*state))

@@ -3,13 +3,13 @@
 #pragma once
 
 #include "health/state/ClusterState.h"
-#include "history/samples/Series.h"
+#include "history/transfer/HistoryExcerpt.h"
 
 namespace rollcall {
 
-/// An hour of made-up samples around the present figures, so that the charts of the built-in cluster are not empty.
-std::vector<Sample> simulatedPast(const ClusterState &state);
-/// The same for activities, requests and CPU time, which need a second reading. Nothing fails in it.
-std::vector<Sample> simulatedRates(const ClusterState &state);
+/// A made-up month that leads up to the present figures, so that the built-in cluster has a past to show.
+HistoryExcerpt simulatedPast(const ClusterState &state);
+/// Its activities, requests and CPU time, which need a second reading.
+HistoryExcerpt simulatedRates(const ClusterState &state);
 
 } // namespace rollcall

@@ -54,8 +54,9 @@ std::vector<OutlookLine> comingUp(const ClusterState &state, const UpgradeData &
         if (!end.isValid() || days > 90)
             return;
         line.state = days <= 30 ? State::Warning : State::Unknown;
+        line.isPast = days < 0;
         line.text =
-            phrases.say({days < 0 ? past : coming},
+            phrases.say({line.isPast ? past : coming},
                         {{"date", end.toString(Qt::ISODate)}, {"version", version.release()}, {"host", first.host}});
         if (days > 0)
             line.note = phrases.say({QT_TRANSLATE_N_NOOP("Wording", "In {count} day"), "In {count} days"}, int(days),

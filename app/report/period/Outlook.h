@@ -16,6 +16,7 @@ struct OutlookLine
     QString text = {};
     QString note = {};
     QString upgradeTo = {}; ///< the version that would settle it; may be empty
+    bool isPast = false;
 };
 
 /// The ends of support, of the first certificate and of the licence that are past or within 90 days, soonest first.

@@ -99,7 +99,7 @@ class Desk:
         settings.parent.mkdir(parents=True)
         settings.write_text('[look]\nlanguage=de\ntheme=dark\n')
         # No variable forces accessibility on: the program has to notice Orca.
-        self.program = self.start(program, '--demo', stderr=None)
+        self.program = self.start(program, '--demo', '--release', '10.11.15', stderr=None)
         self.app = wait_for(lambda: [app for app in pyatspi.Registry.getDesktop(0)
                                      if app is not None and app.name.lower() == 'rollcall'], 'the program')[0]
         self.app.set_cache_mask(pyatspi.cache.NONE)

@@ -14,14 +14,17 @@
 namespace rollcall::test {
 namespace {
 
-using BadVersion = testing::TestWithParam<std::pair<std::string, std::string>>;
+/// The fault with its symptom, and whether the cluster is the window's.
+using BadVersion = testing::TestWithParam<std::tuple<std::pair<std::string, std::string>, bool>>;
 
 TEST_P(BadVersion, IsHeldAtTheFirstNode)
 {
     using namespace Qt::StringLiterals;
     using enum demo::NodeTask;
-    WatchedDemo watched(3, false, u"mattermost"_s, true);
-    ASSERT_TRUE(watched.demo.inject(QString::fromStdString("new-version-" + GetParam().first)).ok());
+    const auto [flaw, symptom] = std::get<0>(GetParam());
+    const DemoCluster::Options cluster = std::get<1>(GetParam()) ? realisticDemo() : DemoCluster::Options();
+    WatchedDemo watched(cluster, true);
+    ASSERT_TRUE(watched.demo.inject(QString::fromStdString("new-version-" + flaw)).ok());
     const QTemporaryDir folder;
     QFile printed(folder.filePath(u"printed"_s));
     ASSERT_TRUE(printed.open(QFile::ReadWrite));
@@ -32,8 +35,7 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     options.session.plan =
         ProcedureBook::builtIn(u"mattermost"_s)
             .value()
-            .plan(watched.watch().file(),
-                  {.procedure = u"upgrade"_s, .from = DemoCluster::releases().first(), .to = u"11.7.9"_s})
+            .plan(watched.watch().file(), {.procedure = u"upgrade"_s, .from = cluster.version, .to = u"11.7.9"_s})
             .value();
     options.perform = [&watched](const ProcedurePlan &plan, const ProcedureStep &step) {
         const QMap<QString, DemoCluster::NodeTask> tasks{
@@ -49,13 +51,12 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(8), [&watched] {
         return std::ranges::count(watched.state().findings, Code::UpgradeHeld, &Finding::code) > 0;
     }));
-    EXPECT_EQ(headlineOf(watched.state(), Wording()).toStdString(),
-              "The upgrade is on hold: " + GetParam().second + " on node1");
+    EXPECT_EQ(headlineOf(watched.state(), Wording()).toStdString(), "The upgrade is on hold: " + symptom + " on node1");
     EXPECT_EQ(diagnosisOf(watched.state())->problems.size(), 1U);
     const UserImpact impact = userImpactOf(watched.state(), Wording());
     EXPECT_THAT(impact.level, testing::AnyOf(UserImpact::Level::Unknown, UserImpact::Level::Degraded));
-    EXPECT_EQ(impact.text.contains(u"fail"), GetParam().first == "breaks-uploads") << impact.text.toStdString();
-    EXPECT_EQ(QJsonDocument(impact.activities).toJson().contains(R"("slow")"), GetParam().first == "slows-posts");
+    EXPECT_EQ(impact.text.contains(u"fail"), flaw == "breaks-uploads") << impact.text.toStdString();
+    EXPECT_EQ(QJsonDocument(impact.activities).toJson().contains(R"("slow")"), flaw == "slows-posts");
     printed.seek(0);
     EXPECT_THAT(printed.readAll().toStdString(),
                 testing::HasSubstr("Type drain, rollback, or: override node1.soak.no-worse"));
@@ -64,7 +65,7 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->question() != nullptr; }));
     EXPECT_TRUE(watched.demo.nodeStates().front().isDrained);
     const qint64 drainedAt = watched.clock.utc().toMSecsSinceEpoch();
-    watched.runUntil(std::chrono::seconds(GetParam().first == "breaks-uploads" ? 70 : 0), [] { return false; });
+    watched.runUntil(std::chrono::seconds(flaw == "breaks-uploads" ? 70 : 0), [] { return false; });
     const std::list<IncidentTrack> &tracks = watched.watch().incidents().tracks();
     ASSERT_EQ(tracks.size(), 1U);
     for (const UptimeSpan &felt : tracks.front().incident.felt())
@@ -77,9 +78,10 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
 }
 
 INSTANTIATE_TEST_SUITE_P(Guide, BadVersion,
-                         testing::Values(std::pair("breaks-uploads", "uploads fail"),
-                                         std::pair("slows-posts", "posting is slow"),
-                                         std::pair("leaks", "goroutines keep rising")));
+                         testing::Combine(testing::Values(std::pair("breaks-uploads", "uploads fail"),
+                                                          std::pair("slows-posts", "posting is slow"),
+                                                          std::pair("leaks", "goroutines keep rising")),
+                                          testing::Bool()));
 
 } // namespace
 } // namespace rollcall::test

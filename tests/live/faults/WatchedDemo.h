@@ -31,13 +31,23 @@ private:
     QObject m_context;
 };
 
+/// As the window starts it.
+inline DemoCluster::Options realisticDemo()
+{
+    return {.version = DemoCluster::supportedRelease(), .isRealistic = true};
+}
+
 /// The built-in cluster and a watch of it, on one thread.
 class WatchedDemo : public VirtualTime
 {
 public:
     WatchedDemo(int nodes, bool hasCanary, const QString &product = QStringLiteral("mattermost"),
                 bool readsLogs = false, WatchObserver *history = nullptr)
-        : demo({.product = product, .nodes = nodes, .canary = hasCanary, .clock = &clock})
+        : WatchedDemo({.product = product, .nodes = nodes, .canary = hasCanary}, readsLogs, history)
+    {}
+
+    WatchedDemo(const DemoCluster::Options &wanted, bool readsLogs, WatchObserver *history = nullptr)
+        : demo(onOwnClock(wanted))
     {
         EXPECT_TRUE(demo.start().ok());
         ClusterFile file = ClusterFile::parse(demo.clusterFile(), QStringLiteral("demo")).value();
@@ -64,6 +74,12 @@ public:
     DemoCluster demo;
 
 private:
+    DemoCluster::Options onOwnClock(DemoCluster::Options options)
+    {
+        options.clock = &clock;
+        return options;
+    }
+
     Agreements m_agreements{QString()};
     ImmediateFiles m_files;
     std::unique_ptr<Watch> m_watch;
