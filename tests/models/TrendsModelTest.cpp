@@ -423,6 +423,22 @@ TEST(TrendWords, FiguresCarryTheirUnit)
     EXPECT_EQ(trends::figure(TrendUnit::Count, 12.4), u"12.4"_s);
 }
 
+TEST(TrendWords, NoLabelOfAnAxisIsRepeated)
+{
+    for (const TrendUnit unit : {TrendUnit::Bytes, TrendUnit::Percent, TrendUnit::LatencyMs, TrendUnit::Seconds,
+                                 TrendUnit::Rate, TrendUnit::Score}) {
+        for (const auto &[low, high] : {std::pair(0.0, 0.0), {0, 0.01}, {0, 1}, {1, 2}, {0, 3}, {99, 101}}) {
+            const std::vector<double> ticks = trends::valueTicks(unit, low, high, 6);
+            QStringList labels;
+            for (const double tick : ticks)
+                labels << trends::valueTickText(unit, tick, ticks.back());
+            const QString all = labels.join(u", ");
+            EXPECT_EQ(labels.removeDuplicates(), 0) << qPrintable(all);
+            EXPECT_TRUE(ticks.size() >= 2 && ticks.front() <= low && ticks.back() >= high) << qPrintable(all);
+        }
+    }
+}
+
 TEST(TrendWords, TicksAreRoundAndCoverTheValues)
 {
     EXPECT_EQ(trends::valueTicks(TrendUnit::Count, 0, 430, 5), (std::vector<double>{0, 200, 400, 600}));

@@ -326,9 +326,13 @@ std::vector<double> valueTicks(TrendUnit unit, double low, double high, int most
     if (unit == TrendUnit::Count)
         step = std::max(1.0, step);
     std::vector<double> ticks;
-    for (double tick = std::floor(low / step) * step; ticks.size() < 64; tick += step) {
-        ticks.push_back(tick);
-        if (tick >= high)
+    const auto label = [&](double tick) { return valueTickText(unit, tick, ticks.back()); };
+    // Labels are rounded, so steps that are too fine would repeat them.
+    for (int attempt = 0; attempt < 12; ++attempt, step = niceStep(1.5 * step / scale) * scale) {
+        ticks = {std::floor(low / step) * step};
+        while (ticks.back() < high && ticks.size() < 64)
+            ticks.push_back(ticks.back() + step);
+        if (std::ranges::adjacent_find(ticks, {}, label) == ticks.end())
             break;
     }
     return ticks;
