@@ -163,6 +163,11 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster, const QStrin
                        : areAllWell ? tr("All %1 nodes in %2 clusters are healthy.").arg(nodes).arg(keys.size())
                                     : tr("No alarms in %1 clusters.").arg(keys.size());
     }
+    if (unconfirmed > 0 && line.state == State::Ok && !line.isPlanned && !line.isGrey) {
+        line.state = State::Unknown;
+        line.verdict = tr("Checking a possible problem.");
+        unconfirmed = 0;
+    }
     if (line.title.isEmpty() && keys.size() == 1 && !worst->targets.empty())
         line.facts << words::product(worst->targets.front()->settings.product);
     if (line.title.isEmpty())

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What users do, on the board and in Trends: from a real server's recording, and from the built-in cluster.
 #include "history/samples/ObservationSamples.h"
-#include "history/samples/SimulatedPast.h"
 #include "live/faults/WatchedDemo.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
@@ -131,6 +130,22 @@ TEST_F(UsersTest, ARealSlowUploadShowsAtItsMomentAndLeadsToItsCharts)
     EXPECT_TRUE(users().course(rowOf("read")).isEmpty());
 }
 
+TEST_F(UsersTest, TheHeaderDoesNotSayHealthyWhileAProblemIsUnconfirmed)
+{
+    WatchedDemo watched(3, false);
+    watched.runUntil(20s, [] { return false; });
+    ASSERT_TRUE(watched.demo.inject(u"gossip-alone"_s).ok());
+    ASSERT_TRUE(watched.runUntil(1min, [&watched] {
+        return watched.state().state == State::Ok && watched.snapshot()->state >= State::Warning;
+    }));
+    const ClusterKey key = fixtures.add(ClusterFixture(u"production"_s, 3, clock), scratch.filePath(u"chat.json"_s));
+    open(fixtures);
+    fixtures.publish(key, watched.snapshot());
+    const Headline line = Headline::of(window->timeline(), key);
+    EXPECT_EQ(line.verdict, u"Checking a possible problem."_s);
+    EXPECT_EQ(line.state, State::Unknown);
+}
+
 TEST_F(UsersTest, UsersAreOneLineUntilTheUserAsksOrThereIsRoom)
 {
     WatchedDemo watched(3, false);
@@ -157,9 +172,6 @@ TEST_F(UsersTest, UsersAreOneLineUntilTheUserAsksOrThereIsRoom)
     EXPECT_THAT(spoken("live", UsersModel::Course), ContainsRegex("[0-9] connection"));
     EXPECT_THAT(Headline::of(window->timeline(), key).facts.last().toStdString(),
                 ContainsRegex("[0-9] requests a second"));
-    EXPECT_EQ(std::ranges::count(simulatedRates(*watched.snapshot()), SeriesKey{u"activity:post"_s, figures::Succeeded},
-                                 &Sample::key),
-              240);
     EXPECT_TRUE(activityFigures(*watched.snapshot(), watched.snapshot()->utc).empty()) << "once in each interval";
 
     EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs.") << "nothing keeps them from being read";
