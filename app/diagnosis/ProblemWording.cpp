@@ -62,8 +62,14 @@ QStringList rootClauses(const Phrases &phrases, const Problem &problem, bool isS
     QStringList clauses;
     if (problem.part && (problem.blamed.empty() || phrases.file()->nodes.size() == 1))
         clauses += partCause(phrases, problem.cause());
-    if (const std::optional<Finding> logged = leadingLog(*phrases.file(), problem))
+    if (const std::optional<Finding> logged = leadingLog(*phrases.file(), problem)) {
         clauses = ownClauses(phrases, {*logged, logged->targets}, isShort);
+        // The log is about the past, but what matters most is that the node is still away.
+        if (logged->code == Code::LogEndedSuddenly && problem.cause().code == Code::NodeUnreachable &&
+            !logged->evidence.contains(u"program") && !logged->evidence.contains(u"programs"))
+            clauses.first() = FindingText(phrases, *logged, logged->targets)
+                                  .say({QT_TRANSLATE_NOOP("Wording", "{nodes} is down: it crashed or was killed")});
+    }
     for (const FindingGroup &group : groupsAmong(phrases, problem.roots, [](const Finding &) { return true; })) {
         if (clauses.size() > MostDetails)
             break;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/UserImpact.h"
+#include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/outcomes/UserOutcome.h"
@@ -195,8 +196,12 @@ private:
 
     UserImpact say(ImpactLevel level, const char *text, std::optional<double> failed = {}) const
     {
+        const ProductProfile &profile = profileOf(m_state.file->product);
+        const QString product =
+            profile.isAnyServer ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "The service")}) : profile.displayName;
         return {level, failed,
-                m_phrases.say({text}, {{"share", m_phrases.percent(failed.value_or(0))},
+                m_phrases.say({text}, {{"product", product},
+                                       {"share", m_phrases.percent(failed.value_or(0))},
                                        {"failed", m_phrases.figure(m_requests.failed)},
                                        {"count", m_phrases.figure(m_requests.count)}})};
     }
@@ -226,8 +231,8 @@ private:
             std::ranges::none_of(m_findings, isOfAway))
             return std::nullopt;
         return withoutService(m_refusing == m_serving
-                                  ? QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running.")
-                                  : QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node answers."),
+                                  ? QT_TRANSLATE_NOOP("Wording", "{product} is down: no node is running.")
+                                  : QT_TRANSLATE_NOOP("Wording", "{product} is down: no node answers."),
                               1);
     }
 

@@ -167,7 +167,7 @@ void Verdict::say(const FindingGroup &group, qsizetype longest)
             m_phrases.text({isSilence && group.targets.size() > 1
                                 ? QT_TRANSLATE_NOOP("Wording", "all fell silent, so either the cluster or this "
                                                                "computer's connection to it has failed")
-                                : QT_TRANSLATE_NOOP("Wording", "no node is left to serve")}));
+                                : QT_TRANSLATE_NOOP("Wording", "no node can serve users")}));
     }
     m_named.insert(group.targets.begin(), group.targets.end());
     if (finding.code == Code::VersionMismatch && finding.evidence.value("majority"_L1).isString()) {

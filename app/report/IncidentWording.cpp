@@ -48,6 +48,18 @@ struct StoredFinding
     Finding finding;
 };
 
+/// `isOfSome`: the nodes are to blame, and not the part itself.
+QString pastOfPart(const FindingText &finding, const PartKind &part, bool isOfSome)
+{
+    const bool isSlow = finding.code() == Code::ActivitySlow;
+    if (isSlow && finding.word(u"timeIn") == u"hook")
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "plugin {timerOf} was slow")});
+    return finding.say({isSlow     ? QT_TRANSLATE_NOOP("Wording", "{part} was slow")
+                        : isOfSome ? QT_TRANSLATE_NOOP("Wording", "{part} failed on {nodes}")
+                                   : QT_TRANSLATE_NOOP("Wording", "{part} failed")},
+                       {{"part", finding.phrases().text({part.noun.constData()})}});
+}
+
 /// Empty if only the symptom is known.
 QString pastCause(const Incident &incident, const StoredFinding &stored, const Wording &wording, bool followsLoss)
 {
@@ -62,31 +74,44 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
                                 : QT_TRANSLATE_NOOP("Wording", "{nodes} was slow at everything")},
                            {nodes});
     const std::optional<Finding> logged = loggedCause(stored.file, incident.evidence);
-    const bool isLogged = logged && logged->targets == targets && !isOver(*logged) && entryOf(logged->code).past.one;
-    const Text text = entryOf(isLogged ? logged->code : incident.code).past;
+    const bool isLogged = logged && logged->targets == targets && !isOver(*logged) && entryOf(logged->code).past.one &&
+                          logged->code != Code::LogRepeatedError;
+    const Entry &entry = entryOf(isLogged ? logged->code : incident.code);
+    const FindingText finding(phrases, stored.finding, targets, 3);
     const PartKind *part = partNamed(incident.problem[u"parts"][0].toString(u"?"_s));
-    if (part && (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh ||
-                 isOfActivity(incident.code) || (familyOf(incident.code) == Family::Logs && !text.one))) {
-        QString fault =
-            phrases.say({part->id == u"database"      ? QT_TRANSLATE_NOOP("Wording", "a fault of the database")
-                         : part->kind == u"filestore" ? QT_TRANSLATE_NOOP("Wording", "a fault of the file store")
-                                                      : QT_TRANSLATE_NOOP("Wording", "a fault in “{part}”")},
-                        {{"part", phrases.text({part->title.constData()})}});
-        // The reason is only known in the present tense, so it is quoted.
-        const QString why = partCause(phrases, stored.finding);
-        return incident.key.isEmpty() || why.isEmpty() || !followsLoss
-                   ? fault
-                   : phrases.say({QT_TRANSLATE_NOOP("Wording", "“{finding}”")}, {{"finding", why}});
+    const bool isRepeated = incident.code == Code::LogRepeatedError;
+    if (part &&
+        (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh || isOfActivity(incident.code) ||
+         isRepeated || (familyOf(incident.code) == Family::Logs && !entry.past.one))) {
+        const QString why = partCause(phrases, stored.finding, true);
+        const bool isOfSome = !incident.problem[u"nodes"].toArray().isEmpty();
+        if (why.isEmpty())
+            return pastOfPart(finding, *part, isOfSome);
+        return isOfSome ? finding.say({QT_TRANSLATE_NOOP("Wording", "{why} (seen on {nodes})")}, {{"why", why}}) : why;
     }
+    if (isRepeated && followsLoss && finding.has(u"innermost"))
+        return finding.word(u"innermost");
     if (incident.evidence[u"reason"] == "expired"_L1 && familyOf(incident.code) == Family::Certificates)
-        return phrases.say({QT_TRANSLATE_NOOP("Wording", "an expired certificate on {nodes}")}, {nodes});
-    if (text.one && (!targets.empty() || !QByteArray(text.one).contains("{nodes}")))
-        return phrases.say(text, text.many ? int(targets.size()) : -1, {nodes});
-    if (isOfActivity(incident.code))
-        return {};
-    return phrases.say({targets.empty() ? QT_TRANSLATE_NOOP("Wording", "“{reason}” was reported")
-                                        : QT_TRANSLATE_NOOP("Wording", "“{reason}” was reported for {nodes}")},
-                       {{"reason", wording.shortReason(stored.finding)}, nodes});
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the certificate of {nodes} had expired")});
+    if (incident.code == Code::UpgradeHeld && finding.has(u"version"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the upgrade to {version} was put on hold")});
+    if (entry.past.one && (!targets.empty() || !QByteArray(entry.past.one).contains("{nodes}")))
+        return finding.say(entry.past, entry.past.many ? finding.count() : -1);
+    return isOfActivity(incident.code) ? QString() : entry.sentence.of(finding);
+}
+
+/// `loss` and `cause` are clauses, and not empty.
+QString lossWithCause(const Phrases &phrases, const Incident &incident, const QString &loss, const QString &cause)
+{
+    const QJsonObject &evidence = incident.evidence;
+    const QString version = Wording::plain(evidence[u"version"].toString(), 40);
+    const Arguments arguments{{"clause", loss}, {"why", cause}, {"version", version}};
+    if (loss == phrases.text({QT_TRANSLATE_NOOP("Wording", "an outage")}))
+        return phrases.say({QT_TRANSLATE_NOOP("Wording", "outage: {why}")}, arguments);
+    if (incident.code == Code::UpgradeHeld && !version.isEmpty() && !evidence.contains(u"ofOld") &&
+        !evidence.contains(u"atProxy"))
+        return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause} on {version}")}, arguments);
+    return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, arguments);
 }
 
 QString pastLoss(const Phrases &phrases, const Finding &loss)
@@ -195,10 +220,12 @@ QString incidentTitle(const IncidentCase &of, const Wording &wording)
     const QString cause = pastCause(incident, stored, wording, !loss.isEmpty() && loss != vague);
     QString title = !cause.isEmpty() ? cause : !loss.isEmpty() ? loss : vague;
     if (!cause.isEmpty() && !loss.isEmpty() && loss != vague)
-        title = phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, {{"clause", loss}, {"why", cause}});
+        title = lossWithCause(phrases, incident, loss, cause);
     if (const QJsonValue change = incident.evidence[ChangeKey]; change.isObject())
         title = blamedOnChange(phrases, loss.isEmpty() || loss == vague ? title : loss, change.toObject(),
                                ChangeDetail::Name);
+    if (incident.evidence[u"madeUp"].toBool())
+        title = phrases.say({QT_TRANSLATE_NOOP("Wording", "{title} (made up)")}, {{"title", title}});
     return asHeadline(phrases.sentence({title}), 160);
 }
 

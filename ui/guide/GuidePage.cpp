@@ -377,7 +377,8 @@ void GuidePage::showProgress(GuideSession &session)
     QStringList parts{guide_words::text(state.plan->title)};
     if (state.isPaused)
         parts << tr("paused");
-    if (const std::optional<TimeRange> left = session.rollout().timeLeft())
+    if (const std::optional<TimeRange> left = session.rollout().timeLeft();
+        left && left->least >= std::chrono::seconds(1))
         parts << tr("%1 left for the other nodes").arg(guide_words::range(*left));
     const auto isForUsers = [&state](const TargetStatePtr &target) {
         return servesUsers(target->settings) && state.plan->nodes.contains(target->settings.name);

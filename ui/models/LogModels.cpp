@@ -219,7 +219,10 @@ void LogLinesModel::explain(std::size_t row, LogDetails &details) const
                           {TargetId{0}},
                           logEvidence(*m_index, row, *m_texts),
                           {}};
-    details.advice = words::visible(words::wording().advice(file, finding).front().text);
+    const Step first = words::wording().advice(file, finding).front();
+    details.advice = words::visible(first.text);
+    if (first.does == Does::Query) // the text means little without it
+        details.advice += u'\n' + words::visible(first.command);
     // Only the whole log tells whose fault it is when a database or a plugin logs an error.
     if (known->meaning.isEmpty() && (!known->code || entry.isOfDependency() || entry.plugin != 0))
         return;

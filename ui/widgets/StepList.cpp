@@ -128,7 +128,7 @@ void StepList::addResults(QVBoxLayout &layout, const QString &results)
     table->setColumnStretch(0, 2);
     table->setColumnStretch(1, 3);
     table->addWidget(makeLabel(tr("If you see"), Label::Role::Section), 0, 0);
-    table->addWidget(makeLabel(tr("It means"), Label::Role::Section), 0, 1);
+    table->addWidget(makeLabel(tr("Then"), Label::Role::Section), 0, 1);
     for (const ResultRow &row : rows) {
         const int line = table->rowCount();
         table->addWidget(makeLabel(row.seen, Label::Role::Caption, "seen"), line, 0);

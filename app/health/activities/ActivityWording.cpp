@@ -95,8 +95,8 @@ QString activityFigures(const FindingText &finding)
     if (finding.code() == Code::ActivityFailing)
         return finding.say({QT_TRANSLATE_NOOP("Wording", "{failed} of the last {attempts} attempts failed")});
     return finding.say({finding.has(u"usualMs")
-                            ? QT_TRANSLATE_NOOP("Wording", "it takes {ms} on average, instead of {usualMs}")
-                            : QT_TRANSLATE_NOOP("Wording", "it takes {ms} on average")});
+                            ? QT_TRANSLATE_NOOP("Wording", "a request takes {ms} on average, instead of {usualMs}")
+                            : QT_TRANSLATE_NOOP("Wording", "a request takes {ms} on average")});
 }
 
 Steps activityAdvice(const AdviceContext &situation)

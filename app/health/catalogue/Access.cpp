@@ -66,8 +66,8 @@ public:
                                     "{nodes} require a second factor, which the token's account has not set up"}));
         if (s.has(u"setting"))
             return joined(s, s.say({QT_TR_NOOP("{setting} is on, so no role may read the member list of {nodes}")}));
-        return joined(s, s.say({QT_TR_N_NOOP("{nodes} refuses these credentials a part of the answers"),
-                                "{nodes} refuse these credentials a part of the answers"}));
+        return joined(s, s.say({QT_TR_N_NOOP("{nodes} refuses some requests: the credentials lack a permission"),
+                                "{nodes} refuse some requests: the credentials lack a permission"}));
     }
 
     static QString forbiddenBrief(const FindingText &s)
@@ -193,7 +193,8 @@ public:
          .shownIn = ShownIn::Probes,
          .sentence = rejected,
          .brief = QT_TR_NOOP("credentials rejected"),
-         .advice = rejectedAdvice},
+         .advice = rejectedAdvice,
+         .past = {QT_TR_NOOP("{nodes} rejected the credentials")}},
         {.code = Code::AuthForbidden,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -203,7 +204,8 @@ public:
          .sentence = forbidden,
          .brief = forbiddenBrief,
          .advice = forbiddenSteps,
-         .more = permissions},
+         .more = permissions,
+         .past = {QT_TR_NOOP("the credentials lacked a permission on {nodes}")}},
         {.code = Code::AccessNotAllowed,
          .severity = Severity::Unknown,
          .scope = Scope::Node,
@@ -214,7 +216,8 @@ public:
                       "{nodes} refuse monitoring requests from this computer's address"},
          .brief = QT_TR_NOOP("this address is not allowed"),
          .advice = notAllowedAdvice,
-         .more = hint},
+         .more = hint,
+         .past = {QT_TR_NOOP("{nodes} refused monitoring requests")}},
     };
     static_assert(isComplete(entries, Family::Access));
 };

@@ -31,10 +31,10 @@ public:
         const QString detail = s.word(u"detail");
         const bool isExplained = isTelling(detail) && !detail.contains("a web page"_L1);
         if (s.word(u"firstBytes").trimmed().startsWith(u'<') && !isExplained)
-            return s.say({QT_TR_N_NOOP("{nodes} answers {endpoints} with a web page: a login page or another program "
-                                       "may stand in front"),
-                          "{nodes} answer {endpoints} with a web page: a login page or another program may stand in "
-                          "front"});
+            return s.say({QT_TR_N_NOOP("{nodes} answers with a web page{cut} to {endpoints}: a login page or another "
+                                       "program may be in the way"),
+                          "{nodes} answer with a web page{cut} to {endpoints}: a login page or another program may be "
+                          "in the way"});
         if (isTelling(s.word(u"detail")))
             return s.say({QT_TR_NOOP("unexpected answer from {nodes} to {endpoints}: {detail}")});
         return s.say({QT_TR_NOOP("unexpected answer from {nodes} to {endpoints}")});
@@ -108,7 +108,7 @@ public:
     {
         if (s.has(u"fromNodes"))
             return s.say({QT_TR_NOOP("Mattermost's rate limit refuses requests to the users' address")});
-        return s.say({QT_TR_N_NOOP("{nodes} limits the rate of requests"), "{nodes} limit the rate of requests"});
+        return s.say({QT_TR_N_NOOP("{nodes} is rate-limiting requests"), "{nodes} are rate-limiting requests"});
     }
     static Steps limitedAdvice(const AdviceContext &s)
     {
@@ -157,10 +157,11 @@ public:
          .hold = Hold::Retry,
          .shownIn = ShownIn::Probes,
          .charts = Shown::Latency,
-         .sentence = QT_TR_NOOP("the answer of {nodes} to {endpoints} cannot be read"),
+         .sentence = {QT_TR_N_NOOP("{nodes} sends unreadable answers{cut} to {endpoints}"),
+                      "{nodes} send unreadable answers{cut} to {endpoints}"},
          .brief = QT_TR_NOOP("unreadable answer"),
          .advice = foreignAdvice,
-         .past = {QT_TR_NOOP("wrong answers from {nodes}")}},
+         .past = {QT_TR_NOOP("unexpected answers from {nodes}")}},
         {.code = Code::AnswerTooLarge,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -170,7 +171,8 @@ public:
          .charts = Shown::Latency,
          .sentence = QT_TR_NOOP("the answer of {nodes} to {endpoints} is too large"),
          .brief = QT_TR_NOOP("answer too large"),
-         .advice = tooLarge},
+         .advice = tooLarge,
+         .past = {QT_TR_NOOP("answers from {nodes} were too large")}},
         {.code = Code::AnswerUnexpected,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -182,7 +184,7 @@ public:
          .sentence = unexpected,
          .brief = QT_TR_NOOP("unexpected answer"),
          .advice = unexpectedAdvice,
-         .past = {QT_TR_NOOP("wrong answers from {nodes}")}},
+         .past = {QT_TR_NOOP("unexpected answers from {nodes}")}},
         {.code = Code::AnswerRateLimited,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -193,7 +195,8 @@ public:
          .traits = Trait::Uncounted,
          .sentence = rateLimited,
          .brief = QT_TR_NOOP("rate limited"),
-         .advice = limitedAdvice},
+         .advice = limitedAdvice,
+         .past = {QT_TR_NOOP("requests to {nodes} hit a rate limit")}},
         {.code = Code::AnswerSlow,
          .severity = Severity::Warning,
          .scope = Scope::Node,

@@ -94,7 +94,7 @@ public:
 
     static QString pins(const FindingText &s)
     {
-        return s.has(u"newPin") ? s.say({QT_TR_NOOP("pinned is {oldPin}, now it is {newPin}")}) : QString();
+        return s.has(u"newPin") ? s.say({QT_TR_NOOP("the pin is {oldPin}, but the key is now {newPin}")}) : QString();
     }
 
     static constexpr StepText expiring[] = {
@@ -210,7 +210,8 @@ public:
          .brief = expiresBrief,
          .advice = expiringSteps,
          .more = stockNote,
-         .isAlwaysNews = true},
+         .isAlwaysNews = true,
+         .past = {QT_TR_NOOP("the certificate of {nodes} was about to expire")}},
         {.code = Code::TlsUntrusted,
          .severity = Severity::Critical,
          .scope = Scope::Node,
@@ -220,7 +221,8 @@ public:
          .sentence = untrusted,
          .brief = untrustedBrief,
          .advice = untrustedSteps,
-         .more = pinOffer},
+         .more = pinOffer,
+         .past = {QT_TR_NOOP("the certificate of {nodes} was not trusted")}},
         {.code = Code::TlsName,
          .severity = Severity::Critical,
          .scope = Scope::Node,
@@ -229,7 +231,8 @@ public:
          .shownIn = ShownIn::Certificate,
          .sentence = name,
          .brief = QT_TR_NOOP("certificate for another name"),
-         .advice = nameAdvice},
+         .advice = nameAdvice,
+         .past = {QT_TR_NOOP("the certificate of {nodes} was for another name")}},
         {.code = Code::TlsPinChanged,
          .severity = Severity::Critical,
          .scope = Scope::Node,
@@ -239,7 +242,8 @@ public:
          .sentence = QT_TR_NOOP("the public key of {nodes} is not the pinned one"),
          .brief = QT_TR_NOOP("public key changed"),
          .advice = pinAdvice,
-         .more = pins},
+         .more = pins,
+         .past = {QT_TR_NOOP("the public key of {nodes} did not match its pin")}},
     };
     static_assert(isComplete(entries, Family::Certificates));
 };

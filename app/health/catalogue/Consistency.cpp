@@ -195,7 +195,8 @@ public:
         if (s.has(u"items") &&
             s.evidence()[u"values"].toObject().keys().join(u' ').contains(u'…')) // lists that were cut
             return s.say({QT_TR_NOOP("only some nodes have {items}")});
-        return s.say({QT_TR_NOOP("{setting} differs: {values}")},
+        return s.say({s.has(u"items") ? QT_TR_NOOP("the nodes have different {setting}: {values}")
+                                      : QT_TR_NOOP("{setting} differs: {values}")},
                      {{"setting", s.word(u"setting", 80)}, {"values", Groups(s, u"values").listed()}});
     }
 
@@ -438,7 +439,8 @@ public:
          .needs = Need::OneVersion,
          .sentence = schema,
          .brief = QT_TR_NOOP("another schema version"),
-         .advice = versionAdvice},
+         .advice = versionAdvice,
+         .past = {QT_TR_NOOP("the nodes had different database schemas")}},
         {.code = Code::PluginMismatch,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -448,7 +450,8 @@ public:
          .needs = {Need::OneVersion, Need::Plugins},
          .sentence = PluginTexts::plugin,
          .brief = PluginTexts::pluginBrief,
-         .advice = PluginTexts::pluginAdvice},
+         .advice = PluginTexts::pluginAdvice,
+         .past = {QT_TR_NOOP("the nodes had different plugins")}},
         {.code = Code::PluginFailed,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -495,7 +498,7 @@ public:
          .brief = QT_TR_NOOP("worse since the change"),
          .advice = Regression::advice,
          .more = Regression::figures,
-         .past = {QT_TR_NOOP("the guide held a change that made things worse")}},
+         .past = {QT_TR_NOOP("a configuration change was put on hold")}},
         {.code = Code::ClockSkew,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -506,7 +509,7 @@ public:
          .sentence = clock,
          .brief = QT_TR_NOOP("clock is off"),
          .advice = clockAdvice,
-         .past = {QT_TR_NOOP("a wrong clock on {nodes}")}},
+         .past = {QT_TR_NOOP("the clock was wrong on {nodes}")}},
     };
     static_assert(isComplete(entries, Family::Consistency));
 };

@@ -105,6 +105,9 @@ public:
             return s.say({QT_TR_NOOP("statements on {nodes} have waited {waitedSeconds} for a lock")});
         if (!s.has(u"pid"))
             return s.say({QT_TR_NOOP("commits on {nodes} have waited {waitedSeconds} for a synchronous replica")});
+        if (s.isShort())
+            return s.say({QT_TR_NOOP("session {pid} is blocking other statements on {nodes}")},
+                         {{"pid", QString::number(s.number(u"pid"), 'f', 0)}});
         // A single check only sees the statements that have not timed out yet.
         const bool mayBeLonger = s.number(u"transactionSeconds") > s.number(u"waitedSeconds") + 10;
         return s.say(
@@ -430,7 +433,7 @@ public:
          .sentence = lacksPrimary,
          .brief = QT_TR_NOOP("no primary"),
          .advice = noPrimaryAdvice,
-         .past = {QT_TR_NOOP("the database took no writes")}},
+         .past = {QT_TR_NOOP("the database accepted no writes")}},
         {.code = Code::DatabaseTwoPrimaries,
          .severity = Severity::Critical,
          .scope = Scope::Database,
@@ -441,7 +444,8 @@ public:
          .charts = {Shown::Requests, Shown::Connections},
          .sentence = QT_TR_NOOP("the database has more than one primary: {nodes} accept writes"),
          .brief = QT_TR_NOOP("more than one primary"),
-         .advice = twoPrimaries},
+         .advice = twoPrimaries,
+         .past = {QT_TR_NOOP("the database had more than one primary")}},
         {.code = Code::DatabaseReadOnly,
          .severity = Severity::Critical,
          .scope = Scope::Database,
@@ -453,7 +457,7 @@ public:
          .sentence = QT_TR_NOOP("the primary database server {nodes} is set to read-only"),
          .brief = QT_TR_NOOP("read-only"),
          .advice = readOnly,
-         .past = {QT_TR_NOOP("the database took no writes")}},
+         .past = {QT_TR_NOOP("the database accepted no writes")}},
         {.code = Code::DatabaseReplicaLag,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -495,7 +499,7 @@ public:
          .sentence = connections,
          .brief = QT_TR_NOOP("database connections run out"),
          .advice = connectionsAdvice,
-         .past = {QT_TR_NOOP("a shortage of database connections")}},
+         .past = {QT_TR_NOOP("database connections ran out")}},
         {.code = Code::DatabaseBlocked,
          .severity = Severity::Warning,
          .scope = Scope::Database,
@@ -520,7 +524,8 @@ public:
          .charts = {Shown::Lag, Shown::Connections},
          .sentence = slot,
          .brief = slotBrief,
-         .advice = slotAdvice},
+         .advice = slotAdvice,
+         .past = {QT_TR_NOOP("a replication slot on {nodes} fell behind")}},
         {.code = Code::DatabaseInvalidIndex,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -530,7 +535,8 @@ public:
          .charts = {Shown::Requests, Shown::Connections},
          .sentence = QT_TR_NOOP("an interrupted build left invalid indexes on {nodes}: {indexes}"),
          .brief = QT_TR_NOOP("invalid index"),
-         .advice = reindex},
+         .advice = reindex,
+         .past = {QT_TR_NOOP("{nodes} had invalid indexes")}},
         {.code = Code::DatabaseWraparound,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -541,7 +547,8 @@ public:
          .sentence =
              QT_TR_NOOP("transaction ids on {nodes} approach wraparound: the oldest is {value} transactions old"),
          .brief = QT_TR_NOOP("wraparound approaches"),
-         .advice = vacuum},
+         .advice = vacuum,
+         .past = {QT_TR_NOOP("transaction ids on {nodes} approached wraparound")}},
         {.code = Code::DatabaseAccess,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -551,7 +558,8 @@ public:
          .charts = {Shown::Requests, Shown::Connections},
          .sentence = access,
          .brief = QT_TR_NOOP("status cannot be read"),
-         .advice = accessAdvice},
+         .advice = accessAdvice,
+         .past = {QT_TR_NOOP("the status of {nodes} could not be read")}},
     };
     static_assert(isComplete(entries, Family::Database));
 };

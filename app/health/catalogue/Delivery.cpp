@@ -75,7 +75,8 @@ public:
          .hardship = QT_TR_NOOP("Some users do not see new messages: test messages are lost."),
          .sentence = failed,
          .brief = QT_TR_NOOP("posts do not arrive"),
-         .advice = lostAdvice},
+         .advice = lostAdvice,
+         .past = {QT_TR_NOOP("posts were lost between nodes")}},
         {.code = Code::DeliverySlow,
          .severity = Severity::Warning,
          .scope = Scope::Pair,
@@ -89,7 +90,8 @@ public:
          .hardship = QT_TR_NOOP("New messages reach users late."),
          .sentence = slow,
          .brief = QT_TR_NOOP("posts arrive slowly"),
-         .advice = late},
+         .advice = late,
+         .past = {QT_TR_NOOP("posts were slow to reach other nodes")}},
     };
     static_assert(isComplete(entries, Family::Delivery));
 };

@@ -232,7 +232,7 @@ struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order i
     Sentence more = {};
     /// Reported even for a node that is down or under maintenance.
     bool isAlwaysNews = false;
-    /// What it was, as the cause of an incident that is over. Without it, `brief` is quoted.
+    /// What it was, as the cause of an incident that is over. Findings from logs need none.
     Text past = {};
 
     constexpr Entry withPast(const char *text) const

@@ -22,6 +22,7 @@ public:
 
     /// From now on, texts end at their `{cut}`.
     void shorten() { m_isShort = true; }
+    bool isShort() const { return m_isShort; }
 
     const Phrases &phrases() const { return m_phrases; }
     Code code() const { return m_finding.code; }

@@ -39,7 +39,8 @@ public:
          .stageOf = StageOf::Job,
          .sentence = failed,
          .brief = QT_TR_NOOP("job failed"),
-         .advice = failedJob},
+         .advice = failedJob,
+         .past = {QT_TR_NOOP("a background job failed")}},
         {.code = Code::JobStuck,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -49,7 +50,8 @@ public:
          .stageOf = StageOf::Job,
          .sentence = QT_TR_NOOP("the latest {name} job has made no progress for {waitedSeconds}"),
          .brief = QT_TR_NOOP("job is stuck"),
-         .advice = stuckJob},
+         .advice = stuckJob,
+         .past = {QT_TR_NOOP("a background job was stuck")}},
         {.code = Code::SearchFallback,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -59,7 +61,8 @@ public:
          .sentence =
              QT_TR_NOOP("the search engine is not in use on {nodes}{cut}, so searches fall back to the database"),
          .brief = QT_TR_NOOP("search engine not in use"),
-         .advice = engine},
+         .advice = engine,
+         .past = {QT_TR_NOOP("searches fell back to the database")}},
     };
     static_assert(isComplete(entries, Family::Jobs));
 };

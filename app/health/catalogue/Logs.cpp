@@ -80,8 +80,7 @@ public:
         if (s.has(u"programs"))
             return s.say({QT_TR_NOOP(
                 "{programs} on {nodes} all ended without shutting down, as in a reset of the machine or container")});
-        return ofProgram(s, {QT_TR_N_NOOP("{nodes} ended without shutting down, as if killed"),
-                             "{nodes} ended without shutting down, as if killed"});
+        return ofProgram(s, {QT_TR_N_NOOP("{nodes} crashed or was killed"), "{nodes} crashed or were killed"});
     }
 
     static QString restarted(const FindingText &s)
@@ -339,24 +338,24 @@ public:
         fileEntry(Code::LogDatabaseReadOnly, Severity::Critical, Rank::Component,
                   {QT_TR_NOOP("the database let {nodes} read but not write")}, QT_TR_NOOP("database refused writes"),
                   readOnlyDatabase)
-            .withPast(QT_TR_NOOP("the database took no writes")),
+            .withPast(QT_TR_NOOP("the database accepted no writes")),
         fileEntry(Code::LogDatabasePoolExhausted, Severity::Critical, Rank::Component, exhausted,
                   QT_TR_NOOP("no database connection left"), forMattermost<connectionsUsed, 1>, {}, {},
                   Shown::Connections)
-            .withPast(QT_TR_NOOP("a shortage of database connections")),
+            .withPast(QT_TR_NOOP("database connections ran out")),
         fileEntry(Code::LogDatabaseTimeout, Severity::Warning, Rank::Component,
                   {QT_TR_NOOP("database queries of {nodes} took too long or blocked each other")},
                   QT_TR_NOOP("database queries too slow"), slowDatabase),
         fileEntry(Code::LogMigrationFailed, Severity::Critical, Rank::Component,
                   {QT_TR_NOOP("{nodes} could not migrate the database")}, QT_TR_NOOP("migration failed"), migration, {},
                   Need::Start)
-            .withPast(QT_TR_NOOP("a failed start of {nodes}")),
+            .withPast(QT_TR_NOOP("{nodes} failed to start")),
         fileEntry(Code::LogPortTaken, Severity::Critical, Rank::Component, portTaken, QT_TR_NOOP("port in use"),
                   portSteps, {}, Need::Start)
-            .withPast(QT_TR_NOOP("a failed start of {nodes}")),
+            .withPast(QT_TR_NOOP("{nodes} failed to start")),
         fileEntry(Code::LogOutOfMemory, Severity::Critical, Rank::Component, outOfMemory, QT_TR_NOOP("out of memory"),
                   memory, {}, Need::Process, Shown::Memory)
-            .withPast(QT_TR_NOOP("lack of memory on {nodes}")),
+            .withPast(QT_TR_NOOP("{nodes} ran out of memory")),
         fileEntry(Code::LogTooManyFiles, Severity::Critical, Rank::Component,
                   {QT_TR_NOOP("{nodes} could open no more files or connections")}, QT_TR_NOOP("too many open files"),
                   forMattermost<files>),
@@ -365,12 +364,12 @@ public:
             .withPast(QT_TR_NOOP("a full disk on {nodes}")),
         fileEntry(Code::LogCrashed, Severity::Critical, Rank::Overload, crashed, QT_TR_NOOP("crashed"), ended,
                   Need::Process, Need::Process)
-            .withPast(QT_TR_NOOP("a crash of {nodes}")),
+            .withPast(QT_TR_NOOP("{nodes} crashed")),
         fileEntry(Code::LogEndedSuddenly, Severity::Warning, Rank::Health, endedSuddenly, QT_TR_NOOP("ended suddenly"),
                   endSteps, Need::Process, Need::Process),
         fileEntry(Code::LogRestartLoop, Severity::Warning, Rank::Clock, restarted,
                   QT_TR_NOOP("started again and again"), loop, {Need::Process, Need::Start})
-            .withPast(QT_TR_NOOP("repeated restarts of {nodes}")),
+            .withPast(QT_TR_NOOP("{nodes} kept restarting")),
         fileEntry(Code::LogFilestoreFailed, Severity::Critical, Rank::Overload,
                   {QT_TR_N_NOOP("{nodes} could not use its file store"), "{nodes} could not use their file store"},
                   QT_TR_NOOP("file store failed"), partSteps, Need::Disk),
@@ -410,9 +409,10 @@ public:
                   QT_TR_NOOP("e-mail failed"), partSteps),
         fileEntry(Code::LogStartFailed, Severity::Critical, Rank::Component, startFailed, QT_TR_NOOP("cannot start"),
                   startSteps, {}, Need::Start)
-            .withPast(QT_TR_NOOP("a failed start of {nodes}")),
+            .withPast(QT_TR_NOOP("{nodes} failed to start")),
         fileEntry(Code::LogRepeatedError, Severity::Warning, Rank::Effect, repeated, QT_TR_NOOP("repeated error"),
-                  partSteps),
+                  partSteps)
+            .withPast(QT_TR_NOOP("{nodes} kept logging the same error")),
         fileEntry(Code::LogKnownError, Severity::Warning, Rank::Effect, knownError, QT_TR_NOOP("known problem"),
                   unknownError),
     };

@@ -286,7 +286,8 @@ public:
          .needs = {Need::OneVersion, Need::Links},
          .sentence = unasked,
          .brief = QT_TR_NOOP("its peers could not ask it"),
-         .advice = unaskedAdvice},
+         .advice = unaskedAdvice,
+         .past = {QT_TR_NOOP("other nodes could not get the status of {nodes}")}},
         {.code = Code::NodeUnexpected,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -295,7 +296,8 @@ public:
          .shownIn = ShownIn::Members,
          .sentence = unexpected,
          .brief = QT_TR_NOOP("a member that is no node of the file"),
-         .advice = strangerAdvice},
+         .advice = strangerAdvice,
+         .past = {QT_TR_NOOP("the cluster had a member that is not in the cluster file")}},
         {.code = Code::ClusterSplit,
          .severity = Severity::Critical,
          .scope = Scope::Cluster,
@@ -350,7 +352,8 @@ public:
          .traits = Trait::Uncounted,
          .sentence = notFormed,
          .brief = QT_TR_NOOP("the nodes form no cluster"),
-         .advice = notFormedAdvice},
+         .advice = notFormedAdvice,
+         .past = {QT_TR_NOOP("the nodes did not form a cluster")}},
     };
     static_assert(isComplete(entries, Family::Membership));
 };

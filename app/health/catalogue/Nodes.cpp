@@ -50,8 +50,8 @@ public:
                 s.say({QT_TR_N_NOOP("{nodes} is down: {reason}"), "{nodes} are down: {reason}"}, {{"reason", reason}});
         if (!s.has(u"answersOn"))
             return clause;
-        return s.phrases().joined(
-            {clause, s.say({QT_TR_N_NOOP("it still answers {answersOn}"), "they still answer {answersOn}"})});
+        return s.phrases().joined({clause, s.say({QT_TR_N_NOOP("it still answers other checks ({answersOn})"),
+                                                  "they still answer other checks ({answersOn})"})});
     }
 
     static QString starting(const FindingText &s)
@@ -205,7 +205,7 @@ public:
          "sudo grep -E '^(service_url|event_listening_endpoints)' {installPath}/repository/conf/deployment.toml",
          Where::Node,
          {docs::ApimHealth, "API-M runtime health checks"}},
-        {QT_TR_NOOP("Count the errors twice, a minute apart.\nThe number rises: read them."),
+        {QT_TR_NOOP("Count the errors twice, a minute apart.\nIf the number rises, read the errors."),
          {"sudo grep -c ERROR {log}", Does::Other, Look::Log},
          Where::Node},
     };
@@ -329,7 +329,8 @@ public:
          .stageOf = StageOf::Process,
          .sentence = starting,
          .brief = QT_TR_NOOP("starting"),
-         .advice = startingAdvice},
+         .advice = startingAdvice,
+         .past = {QT_TR_N_NOOP("{nodes} was starting"), "{nodes} were starting"}},
         {.code = Code::NodeDraining,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -338,7 +339,8 @@ public:
          .shownIn = ShownIn::Answer,
          .sentence = {QT_TR_N_NOOP("{nodes} is draining"), "{nodes} are draining"},
          .brief = QT_TR_NOOP("draining"),
-         .advice = draining},
+         .advice = draining,
+         .past = {QT_TR_N_NOOP("{nodes} was draining"), "{nodes} were draining"}},
         {.code = Code::NodeMaintenance,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -347,7 +349,8 @@ public:
          .shownIn = ShownIn::Answer,
          .sentence = maintenance,
          .brief = QT_TR_NOOP("in maintenance"),
-         .advice = maintained},
+         .advice = maintained,
+         .past = {QT_TR_N_NOOP("{nodes} was in maintenance"), "{nodes} were in maintenance"}},
         {.code = Code::NodeUnhealthy,
          .severity = Severity::Critical,
          .scope = Scope::Node,
@@ -376,7 +379,7 @@ public:
                       "{nodes} restarted again and again"},
          .brief = QT_TR_NOOP("restarts again and again"),
          .advice = restartingAdvice,
-         .past = {QT_TR_NOOP("repeated restarts of {nodes}")}},
+         .past = {QT_TR_NOOP("{nodes} kept restarting")}},
         {.code = Code::NodeWebsocketRefused,
          .severity = Severity::Warning,
          .scope = Scope::Node,
@@ -389,7 +392,7 @@ public:
          .sentence = {QT_TR_N_NOOP("{nodes} refuses WebSockets"), "{nodes} refuse WebSockets"},
          .brief = QT_TR_NOOP("WebSockets refused"),
          .advice = noUpgrade,
-         .past = {QT_TR_NOOP("WebSockets were refused by {nodes}")}},
+         .past = {QT_TR_NOOP("{nodes} refused WebSockets")}},
     };
     static_assert(isComplete(entries, Family::Nodes));
 };

@@ -31,11 +31,13 @@ public:
                           "requests failed)"},
                          static_cast<int>(s.names(u"hanging").size()),
                          {{"hanging", s.phrases().list(s.names(u"hanging"))}});
+        const int status = int(s.number(u"status"));
         if (!s.has(u"share"))
-            return s.say({QT_TR_NOOP("the proxy answers HTTP {status}{cut}, and no node made that answer")});
+            return s.say({status == 502 || status == 503 ? QT_TR_NOOP("the proxy reaches no node (HTTP {status})")
+                                                         : QT_TR_NOOP("the proxy itself answers with HTTP {status}")});
         if (s.has(u"status"))
-            return s.say({QT_TR_NOOP("{failed} of {connections} requests through the proxy failed with HTTP "
-                                     "{status}{cut}, and no node made that answer")});
+            return s.say(
+                {QT_TR_NOOP("{failed} of {connections} requests through the proxy failed with HTTP {status}")});
         return s.say({QT_TR_NOOP("{failed} of {connections} requests through the proxy got no answer")});
     }
 
@@ -50,9 +52,9 @@ public:
     static QString stranger(const FindingText &s)
     {
         if (s.has(u"share"))
-            return s.say({QT_TR_NOOP("the proxy sends {strange} of {connections} connections to a server on {version} "
-                                     "that is no node of this cluster")});
-        return s.say({QT_TR_NOOP("the proxy leads to a server on {version} that is no node of this cluster")});
+            return s.say({QT_TR_NOOP("the proxy sends {strange} of {connections} connections to a server outside this "
+                                     "cluster (version {version})")});
+        return s.say({QT_TR_NOOP("the proxy leads to a server outside this cluster (version {version})")});
     }
 
     /// The affected connections: HTTP requests, WebSockets, or both.
@@ -239,7 +241,8 @@ public:
          .traits = Trait::AtDoor,
          .sentence = notReached,
          .brief = QT_TR_NOOP("the proxy leaves a node out"),
-         .advice = leftOut},
+         .advice = leftOut,
+         .past = {QT_TR_NOOP("the proxy left out {nodes}")}},
         {.code = Code::ProxyWebsocketRefused,
          .severity = Severity::Warning,
          .scope = Scope::Proxy,
@@ -252,7 +255,7 @@ public:
          .sentence = QT_TR_NOOP("WebSockets do not pass the proxy"),
          .brief = QT_TR_NOOP("WebSockets refused"),
          .advice = noUpgrade,
-         .past = {QT_TR_NOOP("WebSockets were refused by {nodes}")}},
+         .past = {QT_TR_NOOP("{nodes} refused WebSockets")}},
         {.code = Code::ProxyOriginRefused,
          .severity = Severity::Warning,
          .scope = Scope::Proxy,
@@ -265,7 +268,7 @@ public:
          .sentence = originRefused,
          .brief = QT_TR_NOOP("browsers' WebSockets refused"),
          .advice = otherOrigin,
-         .past = {QT_TR_NOOP("WebSockets were refused by {nodes}")}},
+         .past = {QT_TR_NOOP("{nodes} refused WebSockets")}},
         {.code = Code::ProxyMisconfigured,
          .severity = Severity::Warning,
          .scope = Scope::Proxy,
@@ -276,7 +279,8 @@ public:
          .traits = Trait::Uncounted,
          .sentence = misconfigured,
          .brief = QT_TR_NOOP("wrong setting"),
-         .advice = correction},
+         .advice = correction,
+         .past = {QT_TR_NOOP("the proxy was misconfigured")}},
     };
     static_assert(isComplete(entries, Family::Proxy));
 };

@@ -43,7 +43,7 @@ QStringList unknownWithout(const FindingText &subject)
         {"applications"_L1, QT_TRANSLATE_NOOP("Wording", "the set of CApps")},
         {"canary"_L1, QT_TRANSLATE_NOOP("Wording", "whether messages arrive")},
         {"cluster.status"_L1, QT_TRANSLATE_NOOP("Wording", "the member list")},
-        {"config"_L1, QT_TRANSLATE_NOOP("Wording", "which settings differ")},
+        {"config"_L1, QT_TRANSLATE_NOOP("Wording", "the configuration")},
         {"config.client"_L1, QT_TRANSLATE_NOOP("Wording", "the client configuration")},
         {"gossip"_L1, QT_TRANSLATE_NOOP("Wording", "what the gossip layer holds")},
         {"license.client"_L1, QT_TRANSLATE_NOOP("Wording", "the licence")},

@@ -77,7 +77,8 @@ public:
          .shownIn = ShownIn::Licence,
          .sentence = licence,
          .brief = QT_TR_NOOP("licence ends"),
-         .advice = renew},
+         .advice = renew,
+         .past = {QT_TR_NOOP("the licence needed renewing")}},
     };
     static_assert(isComplete(entries, Family::Settings));
 };

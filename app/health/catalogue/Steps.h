@@ -137,8 +137,8 @@ public:
         Where::Database,
         {docs::Availability, "Cluster discovery"}};
     static constexpr StepText Blocked{
-        QT_TR_NOOP("See whether one session blocks the others: many rows have its number in blocked_by.\nNo rows: no "
-                   "lock is involved."),
+        QT_TR_NOOP("See whether one session blocks the others.\nThe same number in blocked_by in many rows: that "
+                   "session holds the lock; no rows: no lock is involved."),
         {"{asAdmin}psql{at} -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity WHERE "
          "wait_event_type = 'Lock'\"",
          Does::Query, Look::Locks},

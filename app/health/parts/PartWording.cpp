@@ -65,12 +65,12 @@ QString partBrief(const FindingText &finding)
         {{"component", finding.phrases().text({part->title.constData()})}});
 }
 
-QString partCause(const Phrases &phrases, const Finding &finding)
+QString partCause(const Phrases &phrases, const Finding &finding, bool isPast)
 {
     const PartSubject subject = PartSubject::of(finding);
     if (!subject.failing() || subject.sign == PartSubject::Sign::Own || subject.type->isEach || isOver(finding))
         return {};
-    const QByteArray reason = partReasonIn(finding.evidence).value(u"text").toString().toUtf8();
+    const QByteArray reason = partReasonIn(finding.evidence).value(isPast ? u"past" : u"text").toString().toUtf8();
     if (reason.isEmpty())
         return {};
     const QString address = Wording::plain(partAddressIn(finding.evidence), 90);

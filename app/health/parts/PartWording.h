@@ -12,7 +12,7 @@ namespace rollcall {
 QString partFails(const FindingText &finding);
 QString partBrief(const FindingText &finding);
 /// `the mail server at 10.0.0.5:25 refuses connections`; empty without a part and its reason.
-QString partCause(const Phrases &phrases, const Finding &finding);
+QString partCause(const Phrases &phrases, const Finding &finding, bool isPast = false);
 
 /// The steps for that reason; none if it is unknown.
 Steps stepsForReason(const AdviceContext &situation);

@@ -79,8 +79,11 @@ OutlookLine spareCapacity(const SeriesAnswer &load, std::optional<std::size_t> n
     const auto peak = std::ranges::max_element(rates, {}, [](const auto &each) { return each.second; });
     const double share = peak->second / double(count - 1) / std::ranges::min(cores);
     const QString basis = phrases.say(
-        {QT_TRANSLATE_NOOP(
-            "Wording", "About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.")},
+        {rates.size() == 1
+             ? QT_TRANSLATE_NOOP("Wording", "About {share} of each {cores}-core node, estimated from one hour.")
+             : QT_TRANSLATE_NOOP(
+                   "Wording",
+                   "About {share} of each {cores}-core node, estimated from the busiest of {hours} hours ({hour}).")},
         {{"share", phrases.percent(share)},
          {"cores", phrases.figure(std::ranges::min(cores))},
          {"hour", style.time(peak->first)},

@@ -171,7 +171,7 @@ class Scenes(unittest.TestCase):
         self.say('Tab', 'Nach neuen Releases suchen')
         self.say('Tab', 'Einzelheiten')
         desk.go_to('^Wahrscheinlich umkehrbar', 'Down')
-        desk.hear('Once a password is entered')
+        desk.hear('needs a new password')
         desk.go_to('^Upgrade starten')
         self.say('space', 'Starten dialog')
         self.examine('dialog')

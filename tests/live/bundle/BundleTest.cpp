@@ -195,6 +195,6 @@ TEST_F(BundleTest, RaisesNoFalseAlarmOnAHealthyCluster)
     DemoProgram demo({u"--log-size"_s, u"100k"_s});
     ASSERT_EQ(bundle({demo.file(), u"--trust"_s}), 0) << errors.toStdString();
     EXPECT_FALSE(content(u"README.txt"_s).contains("goroutines on"));
-    EXPECT_FALSE(content(u"README.txt"_s).contains("as if killed"));
+    EXPECT_FALSE(content(u"README.txt"_s).contains("or was killed"));
     EXPECT_EQ(suspiciousFiles(*archive, false), QStringList());
 }

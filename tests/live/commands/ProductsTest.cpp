@@ -75,7 +75,7 @@ const std::vector<Expected> &table()
         {"wso2-mi", "faulty-capp:mi2", "component.failed", 2, "invalidCompositeApplication_1.0.0.car", "faulty CApp"},
         {"wso2-mi", "not-ready:mi2", "node.unhealthy", 2, "", "does not say why"},
         {"wso2-mi", "capp-missing:mi2", "setting.mismatch", 1, "", "OrdersCompositeExporter"},
-        {"wso2-mi", "probe-port-closed:mi2", "node.unreachable", 2, "", "it still answers GET"},
+        {"wso2-mi", "probe-port-closed:mi2", "node.unreachable", 2, "", "it still answers other checks"},
         {"wso2-mi", "no-liveness:mi2", "", 0},
         {"wso2-mi", "version-mismatch:mi2", "version.mismatch", 2},
         {"wso2-mi", "metrics-off:mi2", "", 0},

@@ -139,7 +139,7 @@ inline constexpr FaultRow Faults[] = {
      Code::ProxyStranger,
      Part::Proxy,
      Front,
-     {2, "proxy.stranger", "9.5.1 that is no node of this cluster"}},
+     {2, "proxy.stranger", "outside this cluster (version 9.5.1)"}},
     {"site-url-wrong"_L1,
      Code::ProxyOriginRefused,
      Part::Proxy,

@@ -104,7 +104,7 @@ TEST(LogCases, NameTheirCause)
         EXPECT_EQ(exitStatus(judgement.state), status);
         EXPECT_FALSE(judgementText(judgement).contains("Zq7kWv"));
         EXPECT_TRUE(path.endsWith(u".zip") || path.endsWith(u"gap") ||
-                    !judgementText(judgement).contains("as if killed"));
+                    !judgementText(judgement).contains("or was killed"));
         if (QStringList{u"start"_s, u"queries"_s, u"uploads"_s}.contains(path.section(u'-', 0, 0))) {
             EXPECT_THAT(judgedFiles(path, false).verdict.toStdString(), ContainsRegex(verdict));
         }

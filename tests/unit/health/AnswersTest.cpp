@@ -192,7 +192,7 @@ TEST(Severity, UntilAHarmlessFaultIsCertainTheNodeIsUnknown)
     bench.evaluate();
     EXPECT_EQ(bench.evaluation.state, State::Ok);
     EXPECT_EQ(bench.verdict(),
-              u"app1 and app2 are down: connection refused, twice in 15 s; no node is left to serve."_s);
+              u"app1 and app2 are down: connection refused, twice in 15 s; no node can serve users."_s);
 }
 
 TEST(Evaluator, QuietUntilSomethingThatMattersChanges)

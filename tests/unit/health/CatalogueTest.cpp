@@ -149,8 +149,7 @@ TEST(Catalogue, SentencesSayWhatWasSeen)
               u"app1 redirects GET /api/v4/system/ping to https://chat.example.com."_s);
     EXPECT_EQ(
         told(Code::AnswerUnexpected, {TargetId{0}}, {{u"endpoints"_s, endpoints}, {u"firstBytes"_s, u"<html>"_s}}),
-        u"app1 answers GET /api/v4/system/ping with a web page: a login page or another program may stand in "
-        "front."_s);
+        u"app1 answers with a web page to GET /api/v4/system/ping: a login page or another program may be in the way."_s);
     EXPECT_EQ(told(Code::PluginMismatch, {TargetId{2}},
                    {{u"plugin"_s, u"playbooks"_s},
                     {u"versions"_s, QJsonObject{{u"1.39.0"_s, QJsonArray{u"app3"_s}},
@@ -204,6 +203,18 @@ TEST(Phrases, DurationsAreRoundedToTheNearest)
     EXPECT_EQ(wording.duration(std::chrono::hours(71)), u"71 h"_s);
     EXPECT_EQ(wording.duration(std::chrono::hours(100)), u"4 days"_s);
     EXPECT_EQ(wording.duration(std::chrono::milliseconds(4540)), u"4.5 s"_s);
+}
+
+TEST(Catalogue, WhateverCanBecomeAnIncidentCanBeToldInThePast)
+{
+    for (const Code code : allCodes()) {
+        const Entry &entry = entryOf(code);
+        // Logs are told in the past anyway, activities by their loss, and settings files are not watched.
+        const bool needsNone = entry.severity == Severity::Info || familyOf(code) == Family::Logs ||
+                               entry.stageOf == StageOf::Activity ||
+                               (familyOf(code) == Family::Settings && entry.shownIn == ShownIn::Settings);
+        EXPECT_TRUE(needsNone || entry.past.one) << qPrintable(codeName(code));
+    }
 }
 
 } // namespace

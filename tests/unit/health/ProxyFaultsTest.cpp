@@ -74,8 +74,7 @@ TEST_F(ProxyFaults, EveryThirdRequestThatFailsIsSaidWithItsShare)
     failing(6);
     EXPECT_EQ(bench.findings(), lines("critical proxy.error proxy"));
     EXPECT_EQ(bytes(bench.evidence(Code::ProxyError)), R"({"connections":21,"failed":7,"share":0.33,"status":502})");
-    EXPECT_EQ(message(Code::ProxyError),
-              u"7 of 21 requests through the proxy failed with HTTP 502, and no node made that answer."_s);
+    EXPECT_EQ(message(Code::ProxyError), u"7 of 21 requests through the proxy failed with HTTP 502."_s);
     well(8);
     EXPECT_EQ(bench.findings(), lines("critical proxy.error proxy"));
     well(1);
@@ -130,7 +129,7 @@ TEST_F(ProxyFaults, AServerThatIsNoNodeIsAStranger)
     bench.pingAll();
     EXPECT_EQ(bench.findings(), lines("critical proxy.stranger proxy"));
     EXPECT_EQ(bytes(bench.evidence(Code::ProxyStranger)), R"({"connections":20,"strange":20,"version":"9.5.1"})");
-    EXPECT_EQ(message(Code::ProxyStranger), u"The proxy leads to a server on 9.5.1 that is no node of this cluster."_s);
+    EXPECT_EQ(message(Code::ProxyStranger), u"The proxy leads to a server outside this cluster (version 9.5.1)."_s);
     well(2);
     EXPECT_EQ(bench.findings(), lines()) << "it leads home again";
 }

@@ -119,7 +119,7 @@ TEST(Verdict, AllDown)
     bench.options.attempts = 1;
     for (const int i : {1, 2})
         bench.fail(i, NetFailure::Refused);
-    EXPECT_EQ(bench.verdict(), u"app1 and app2 are down: connection refused; no node is left to serve."_s);
+    EXPECT_EQ(bench.verdict(), u"app1 and app2 are down: connection refused; no node can serve users."_s);
 }
 
 TEST(Verdict, NoMoreThanFiveCriticalNodesInAll)
@@ -276,8 +276,7 @@ TEST(Verdict, Proxy)
     Bench error(2, true);
     error.pingAll();
     error.observe(0, u"ping"_s, error.outcome(Outcome::Kind::Unexpected, 502));
-    EXPECT_EQ(error.verdict(),
-              u"The proxy answers HTTP 502, and no node made that answer; both nodes are healthy on 10.11.2."_s);
+    EXPECT_EQ(error.verdict(), u"The proxy reaches no node (HTTP 502); both nodes are healthy on 10.11.2."_s);
 }
 
 TEST(Verdict, Certificates)
@@ -318,7 +317,7 @@ TEST(Verdict, CriticalGoesBeforeWarning)
     bench.down(3, NetFailure::Refused);
     EXPECT_EQ(
         bench.verdict(),
-        u"app3 is down: connection refused, twice in 15 s; app1 limits the rate of requests; app2 is healthy on 10.11.2."_s);
+        u"app3 is down: connection refused, twice in 15 s; app1 is rate-limiting requests; app2 is healthy on 10.11.2."_s);
 }
 
 TEST(Verdict, NotAllowedIsUnknown)
@@ -423,8 +422,7 @@ TEST(Wording, FiguresAreWrittenAsTheReadersDo)
               (QStringList{u"The certificate of app1 expires in 1234 days."_s,
                            u"The certificate of app1 expires in 1.234 days."_s}));
     // What only looks like a number stays: a status, a version.
-    EXPECT_EQ(both(Code::ProxyError, {{u"status"_s, 1502}})[1],
-              u"The proxy answers HTTP 1502, and no node made that answer."_s);
+    EXPECT_EQ(both(Code::ProxyError, {{u"status"_s, 1502}})[1], u"The proxy itself answers with HTTP 1502."_s);
     const Finding rising{Code::GoroutinesAbovePeers,
                          Severity::Warning,
                          {TargetId{0}},
@@ -442,10 +440,10 @@ TEST(Wording, MessageNamesThePermission)
     forbidden.permission = u"sysconsole_read_plugins"_s;
     bench.observe(1, u"plugins.statuses"_s, forbidden);
     bench.evaluate();
-    EXPECT_EQ(
-        Wording().message(bench.file, *bench.find(Code::AuthForbidden)),
-        u"app1 refuses these credentials a part of the answers; the state of the plugins is unknown; the permission "
-        "sysconsole_read_plugins is missing."_s);
+    EXPECT_EQ(Wording().message(bench.file, *bench.find(Code::AuthForbidden)),
+              u"app1 refuses some requests: the credentials lack a permission; the state of the plugins is unknown; "
+              u"the permission "
+              "sysconsole_read_plugins is missing."_s);
 }
 
 TEST(Wording, MessageShowsThePins)
@@ -459,8 +457,9 @@ TEST(Wording, MessageShowsThePins)
               u"The certificate of app1 is self-signed; if this is the expected server, pin its key: sha256//AAAA."_s);
     finding.code = Code::TlsPinChanged;
     finding.evidence = {{u"oldPin"_s, u"sha256//AAAA"_s}, {u"newPin"_s, u"sha256//BBBB"_s}};
-    EXPECT_EQ(Wording().message(bench.file, finding),
-              u"The public key of app1 is not the pinned one; pinned is sha256//AAAA, now it is sha256//BBBB."_s);
+    EXPECT_EQ(
+        Wording().message(bench.file, finding),
+        u"The public key of app1 is not the pinned one; the pin is sha256//AAAA, but the key is now sha256//BBBB."_s);
 }
 
 TEST(Wording, ShortReasons)

@@ -42,7 +42,8 @@ TEST(SpareCapacity, SpreadsTheBusiestHourOverTheOthers)
         const OutlookLine line = spareCapacity(loadWith(1.6, resolution), 3, {});
         EXPECT_EQ(line.state, State::Ok);
         EXPECT_THAT(line.note.toStdString(),
-                    testing::StartsWith("About 60 % of each 4-core node, estimated from 2 Jan 10:00."));
+                    testing::MatchesRegex(
+                        "About 60 % of each 4-core node, estimated from the busiest of [0-9]+ hours .2 Jan 10:00.\\."));
     }
     EXPECT_EQ(spareCapacity(loadWith(3, HourMs), {}, {}).text, u"The others lack the CPU for your busiest hour"_s);
     EXPECT_EQ(spareCapacity(loadWith(2.4, HourMs), 3, {}).state, State::Warning);
@@ -69,6 +70,8 @@ TEST(ComingUp, NamesSupportLicenceAndCertificateInOrder)
     const std::vector<OutlookLine> lines = comingUp(*cluster.state(), releases, {});
     ASSERT_EQ(lines.size(), 3U);
     EXPECT_EQ(lines[0].text, u"Support for 10.11 ended on 2026-08-15"_s);
+    EXPECT_TRUE(lines[0].isPast);
+    EXPECT_FALSE(lines[1].isPast);
     EXPECT_EQ(lines[0].upgradeTo, u"11.7.13"_s);
     EXPECT_EQ(lines[1].text, u"The licence expires on 2026-12-30"_s);
     EXPECT_EQ(lines[2].text, u"The certificate of chat.example.com expires on 2027-01-09"_s);

@@ -188,6 +188,38 @@ TEST(Account, UpgradesAndRollbacksComeFromTheirJournals)
     EXPECT_TRUE(proceduresIn(folder, u"production"_s, 0, 1).empty());
 }
 
+TEST(Account, ATitleIsAWholeSentenceInThePast)
+{
+    const auto titleOf = [](Code code, const QJsonObject &evidence, const QString &lost = {},
+                            const QString &part = {}) {
+        IncidentCase over;
+        over.incident.key = u"key"_s;
+        over.incident.code = code;
+        over.incident.targets = {u"app1"_s};
+        over.incident.evidence = evidence;
+        over.incident.openedAt = over.incident.closedAt = QDateTime::fromSecsSinceEpoch(1000, Utc);
+        if (!part.isEmpty())
+            over.incident.problem = {{u"parts"_s, QJsonArray{part}}};
+        if (!lost.isEmpty())
+            over.incident.harms = {{{0, 1000, UptimeSpan::Level::Outage}, lost}};
+        return accountRowOf(over).title.toStdString();
+    };
+    const QJsonObject denied{{u"innermost"_s, u"permission denied for table posts"_s}};
+    EXPECT_EQ(titleOf(Code::LogRepeatedError, denied, u"post"_s),
+              "Users could not post: permission denied for table posts");
+    EXPECT_EQ(titleOf(Code::LogRepeatedError, denied), "app1 kept logging the same error");
+    EXPECT_EQ(titleOf(Code::LogEndedSuddenly, {}), "app1 crashed or was killed");
+    EXPECT_EQ(titleOf(Code::AuthRejected, {}), "app1 rejected the credentials");
+    EXPECT_EQ(titleOf(Code::NodeUnreachable, {}, u"service"_s), "Outage: app1 was down");
+    EXPECT_EQ(titleOf(Code::ComponentFailed, {{u"component"_s, u"database"_s}}, {}, u"database"_s),
+              "The database failed");
+    const QJsonObject held{{u"version"_s, u"11.7.13"_s}};
+    EXPECT_EQ(titleOf(Code::UpgradeHeld, held, u"upload"_s), "Uploads failed on 11.7.13");
+    EXPECT_EQ(titleOf(Code::UpgradeHeld, held), "The upgrade to 11.7.13 was put on hold");
+    EXPECT_EQ(titleOf(Code::UpgradeHeld, {{u"version"_s, u"11.7.13"_s}, {u"ofOld"_s, true}}, u"upload"_s),
+              "Uploads failed: the upgrade to 11.7.13 was put on hold");
+}
+
 } // namespace
 
 } // namespace rollcall

@@ -247,7 +247,7 @@ TEST_P(Calm, AProxyThatFailsEveryThirdRequest)
         if (isThirdOfProxy(question))
             reply = badGateway(502 + static_cast<int>(m_random() % 3));
     };
-    EXPECT_THAT(linesOf(fault, 2min), ElementsAre(HasSubstr("no node made that answer"), Healthy));
+    EXPECT_THAT(linesOf(fault, 2min), ElementsAre(HasSubstr("The proxy reaches no node"), Healthy));
 }
 
 TEST_P(Calm, AProxyThatLeadsElsewhere)

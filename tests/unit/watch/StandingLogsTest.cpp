@@ -121,7 +121,7 @@ TEST_F(StandingLog, SuddenEndsAreNewsOnlyIfTheyWereNotPlanned)
             pass(5s, R"("level":"info","msg":"Server is listening on [::]:8065")");
             pass(6min, R"("level":"info","msg":"Job is complete")");
         }
-        EXPECT_EQ(m_said.join(u'|').contains(u"without shutting down"), !isPlanned) << qPrintable(m_said.join(u'|'));
+        EXPECT_EQ(m_said.join(u'|').contains(u"crashed or was killed"), !isPlanned) << qPrintable(m_said.join(u'|'));
     }
 }
 

@@ -60,7 +60,7 @@ TEST_F(TrustTest, ASecretThatNobodyAgreedToIsNeitherReadNorSent)
     EXPECT_EQ(m_watch->state()->state, State::Unknown);
     EXPECT_THAT(m_watch->awaitedAgreements(), SizeIs(3));
     EXPECT_EQ(verdict(), "Nobody has agreed yet to send the variable TOKEN to app1, app2 and app3, so the member list, "
-                         "which settings differ, the state of the plugins and the schema version are unknown; app1, "
+                         "the configuration, the state of the plugins and the schema version are unknown; app1, "
                          "app2 and app3 answer.");
 }
 
