@@ -220,20 +220,17 @@ void Application::Private::serveDemo()
 /// `isStarted`: starts one if none runs.
 void Application::Private::joinRehearsal(const QString &release, bool isStarted)
 {
-    RehearsalClient::Options options;
-    options.release = release;
-    options.arguments = {u"--realistic"_s};
-    options.product = u"mattermost"_s;
+    const RehearsalClient::Options options{
+        .arguments = {u"--realistic"_s}, .release = release, .product = u"mattermost"_s};
     rehearsal = std::make_unique<RehearsalClient>(clock, options);
     QObject::connect(rehearsal.get(), &RehearsalClient::opened, &context, [this] {
         constexpr qint64 Largest = qint64{1024} * 1024;
         const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
         settings.setValue(RehearsalKey, true);
         watchDemo(file ? file.value() : QByteArray(),
-                  QT_TRANSLATE_NOOP(
-                      "Application",
-                      "This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an "
-                      "upgrade in the Guide."));
+                  QT_TRANSLATE_NOOP("Application",
+                                    "This is a demonstration with a made-up past. Break something in the "
+                                    "Faults menu, or rehearse an upgrade in the Guide."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/ClusterSaver.h"
 
-#include "setup/Discovery.h"
-
 #include <QDir>
 #include <QPointer>
 #include <QRandomGenerator>
@@ -58,6 +56,15 @@ void ClusterSaver::writeFile(const ClusterFile &file, const QString &path, const
     if (!entry.isEmpty())
         m_vault.remove(entry, [](const Result<void> &) {});
     Q_EMIT fileFailed(written.error().message);
+}
+
+void setKeychainCredential(ClusterFile &file, const QString &entry, const QString &user)
+{
+    const SecretReference reference{SecretReference::Kind::Keychain, entry};
+    if (user.isEmpty())
+        file.token = reference;
+    else
+        file.login = Login{user, reference};
 }
 
 } // namespace rollcall

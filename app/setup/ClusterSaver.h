@@ -39,4 +39,7 @@ private:
     QString m_awaited; ///< the entry that is being written
 };
 
+/// Refers to a keychain entry: as the password of `user`, or else as the token.
+void setKeychainCredential(ClusterFile &file, const QString &entry, const QString &user);
+
 } // namespace rollcall

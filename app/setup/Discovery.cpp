@@ -9,6 +9,7 @@
 #include "secrets/SecretVault.h"
 #include "setup/AccessHelp.h"
 #include "setup/ClusterMark.h"
+#include "setup/ClusterSaver.h"
 #include "setup/Recognition.h"
 
 #include <QHostAddress>
@@ -591,15 +592,6 @@ ClusterFile Discovery::file() const
         result.publicUrl.clear();
     }
     return result;
-}
-
-void setKeychainCredential(ClusterFile &file, const QString &entry, const QString &user)
-{
-    const SecretReference reference{SecretReference::Kind::Keychain, entry};
-    if (user.isEmpty())
-        file.token = reference;
-    else
-        file.login = Login{user, reference};
 }
 
 } // namespace rollcall

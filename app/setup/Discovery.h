@@ -100,7 +100,4 @@ private:
     bool m_isClusterKept = false; ///< the user has acted on the chosen cluster, so later answers cannot replace it
 };
 
-/// Refers to a keychain entry: as the password of `user`, or else as the token.
-void setKeychainCredential(ClusterFile &file, const QString &entry, const QString &user);
-
 } // namespace rollcall

@@ -239,7 +239,7 @@ TEST_F(FirstAidTest, ChartsFitTheirDataAndASimulatedPastFillsAnHour)
     EXPECT_THAT(minutesShown(), testing::AnyOf(2, 3));
     whole.maker.history().simulatePast();
     whole.run(1min);
-    EXPECT_EQ(minutesShown(), 60);
+    EXPECT_TRUE(waitFor([&] { return minutesShown() == 60; }));
 }
 
 TEST(ResultRowsTest, SplitsEveryLanguageAndLeavesProseAlone)

@@ -242,8 +242,7 @@ TEST_F(ShellTest, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
     whole.run(1min);
     whole.clusters.publish(whole.key);
     EXPECT_TRUE(waitFor([this] { return text("boardChanges").find("(8 h)") != std::string::npos; }));
-    ASSERT_TRUE(waitFor([this] { return text("comingUp").find("Support for 10.11 ended") != std::string::npos; }));
-    EXPECT_TRUE(QString::fromStdString(text("comingUp")).startsWith(u"Overdue", Qt::CaseInsensitive));
+    ASSERT_TRUE(waitFor([this] { return text("comingUp").starts_with("Overdue\nSupport for 10.11 ended"); }));
     child("comingUp").findChild<QAbstractButton *>(u"to.guide"_s)->click();
     EXPECT_EQ(page(), u"guide"_s);
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "live/setup/SetupFixture.h"
+#include "setup/ClusterSaver.h"
 #include "support/SshServer.h"
 #include "support/TestCertificates.h"
 #include "ui/setup/ConnectionTestDialog.h"

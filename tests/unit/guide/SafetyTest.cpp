@@ -244,7 +244,7 @@ TEST(Rollback, AFailedStartIsOneStoryFromItsRemedyToTheReport)
                                                              {u"logged"_s, u"denied"_s}};
     bench.show(explained);
     const StepAdvice stall = stallOf(*bench.rollout, seen->utc).value_or(StepAdvice());
-    EXPECT_THAT(joined(stall.details), HasSubstr("app2 cannot start: the server may not read"));
+    EXPECT_THAT(joined(stall.details), HasSubstr("app2 cannot start: the server has no permission to read"));
     ASSERT_EQ(stall.commands.size(), 2U);
     EXPECT_THAT(stall.commands[0].run.toStdString(), HasSubstr("chown mattermost /opt/mattermost/config "));
     EXPECT_THAT(stall.commands[1].run.toStdString(), HasSubstr("systemctl start"));

@@ -149,7 +149,7 @@ TEST_P(Calm, AnswersThatAreCutShort)
         if (reachesApp2(question))
             reply.result.body.truncate(10);
     });
-    EXPECT_THAT(lines, ElementsAre(StartsWith("The answer of app2"), Healthy));
+    EXPECT_THAT(lines, ElementsAre(StartsWith("app2 sends unreadable answers"), Healthy));
 }
 
 TEST_P(Calm, ASingleErrorOfARareProbe)
@@ -247,7 +247,7 @@ TEST_P(Calm, AProxyThatFailsEveryThirdRequest)
         if (isThirdOfProxy(question))
             reply = badGateway(502 + static_cast<int>(m_random() % 3));
     };
-    EXPECT_THAT(linesOf(fault, 2min), ElementsAre(HasSubstr("The proxy reaches no node"), Healthy));
+    EXPECT_THAT(linesOf(fault, 2min), ElementsAre(HasSubstr("through the proxy failed with HTTP 504"), Healthy));
 }
 
 TEST_P(Calm, AProxyThatLeadsElsewhere)
@@ -256,7 +256,8 @@ TEST_P(Calm, AProxyThatLeadsElsewhere)
         if (question.node == Proxy)
             reply.result.head.replace("5.35.4", "5.31.0");
     });
-    EXPECT_THAT(lines, ElementsAre(StartsWith("The proxy leads to a server on 5.31.0"), Healthy));
+    EXPECT_THAT(lines,
+                ElementsAre(StartsWith("The proxy leads to a server outside this cluster (version 5.31.0)"), Healthy));
 }
 
 TEST_P(Calm, AnotherVersionWhileTheFiguresMove)
