@@ -187,7 +187,8 @@ TEST_F(UsersTest, UsersAreOneLineUntilTheUserAsksOrThereIsRoom)
     const QObject context;
     QObject::connect(&child<BoardPage>("board"), &Page::wanted, &context, [&link](const Link &to) { link = to; });
     enter("mail");
-    EXPECT_EQ(link.page + u' ' + link.search, u"setup hosts"_s);
+    EXPECT_EQ(link.page, u"setup"_s);
+    EXPECT_EQ(link.search, u"hosts"_s);
 }
 
 TEST_F(UsersTest, ASmallSiteShowsWhatWorkedLastAndWhereItWasSeen)
