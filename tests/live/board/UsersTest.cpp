@@ -180,8 +180,9 @@ TEST_F(UsersTest, UsersAreOneLineUntilTheUserAsksOrThereIsRoom)
     EXPECT_EQ(spoken("post", UsersModel::Course), "No figures");
     EXPECT_THAT(speech::textIn(child<QWidget>("boardUsersCard")).toStdString(), ContainsRegex("metrics"));
 
-    fixtures.fixture(key).target(0).facts.log.status = LogFact::Status::NoAccess;
-    showsUsers(fixtures.fixture(key).state());
+    ClusterFixture denied(u"production"_s, 3, clock);
+    denied.target(0).facts.log.status = LogFact::Status::NoAccess;
+    showsUsers(denied.state());
     EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs. Allow reading them");
     Link link;
     const QObject context;
