@@ -256,10 +256,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Der eingebaute Cluster ist geschlossen.</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
-        <translation>Dies ist eine Demo. Im Menü Störungen lösen Sie Fehler aus oder wählen ein anderes Produkt.</translation>
-    </message>
-    <message>
         <source>Restart As</source>
         <translation>Neu starten als</translation>
     </message>
@@ -276,16 +272,20 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Alle Knoten</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Dies ist eine Demo. Lösen Sie im Menü eine Störung aus oder proben Sie in der Anleitung ein Upgrade.</translation>
-    </message>
-    <message>
         <source>One Free Mattermost Server</source>
         <translation>Ein kostenloser Mattermost-Server</translation>
     </message>
     <message>
         <source>GitLab with Gitaly and Sidekiq</source>
         <translation>GitLab mit Gitaly und Sidekiq</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
+        <translation>Dies ist eine Demo mit erfundener Vorgeschichte. Im Menü Störungen lösen Sie Fehler aus oder wählen ein anderes Produkt.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Dies ist eine Demo mit erfundener Vorgeschichte. Lösen Sie im Menü Störungen einen Fehler aus oder proben Sie in der Anleitung ein Upgrade.</translation>
     </message>
 </context>
 <context>
@@ -376,6 +376,29 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
             <numerusform>%n auffällig</numerusform>
             <numerusform>%n auffällig</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>BoardShape</name>
+    <message>
+        <source>Sees no other node</source>
+        <translation>Sieht keinen anderen Knoten</translation>
+    </message>
+    <message>
+        <source>Seen by no node that it sees</source>
+        <translation>Sieht andere, die ihn nicht sehen</translation>
+    </message>
+    <message>
+        <source>Not all see each other</source>
+        <translation>Nicht alle sehen einander</translation>
+    </message>
+    <message>
+        <source>See each other</source>
+        <translation>Sehen einander</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -3647,10 +3670,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Starten</translation>
     </message>
     <message>
-        <source>Restore</source>
-        <translation>Aufnehmen</translation>
-    </message>
-    <message>
         <source>Soak</source>
         <translation>Beobachten</translation>
     </message>
@@ -3738,6 +3757,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Other hosts</source>
         <translation>Andere Hosts</translation>
     </message>
+    <message>
+        <source>Rejoin</source>
+        <translation>Aufnehmen</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3809,6 +3832,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>no failed requests seen</source>
         <translation>keine fehlgeschlagenen Anfragen gesehen</translation>
+    </message>
+    <message>
+        <source>Checking a possible problem.</source>
+        <translation>Ein mögliches Problem wird geprüft.</translation>
     </message>
 </context>
 <context>
@@ -4280,6 +4307,17 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
             <numerusform>%n weitere</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Goroutines of %1 are waiting here.</source>
+        <translation>Hier warten Goroutinen von %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more service(s)</source>
+        <translation>
+            <numerusform>%n weiterer Dienst</numerusform>
+            <numerusform>%n weitere Dienste</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ProblemSheet</name>
@@ -4318,10 +4356,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Show who sees whom</source>
         <translation>Anzeigen, wer wen sieht</translation>
-    </message>
-    <message>
-        <source>Each row shows whom that node sees.</source>
-        <translation>Jede Zeile zeigt, wen dieser Knoten sieht.</translation>
     </message>
     <message>
         <source>peer %1</source>
@@ -4372,10 +4406,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Kurz zuvor geändert</translation>
     </message>
     <message>
-        <source>Also checked</source>
-        <translation>Ebenfalls geprüft</translation>
-    </message>
-    <message>
         <source>The server says</source>
         <translation>Der Server meldet</translation>
     </message>
@@ -4402,6 +4432,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Restart…</source>
         <translation>Neu starten…</translation>
+    </message>
+    <message>
+        <source>The cause is not certain</source>
+        <translation>Die Ursache ist nicht sicher</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>Einrichtung öffnen</translation>
     </message>
 </context>
 <context>
@@ -5169,10 +5207,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>primär</translation>
     </message>
     <message>
-        <source>%1 % CPU</source>
-        <translation>%1 % CPU</translation>
-    </message>
-    <message>
         <source>Answers in %1</source>
         <translation>Antwortet in %1</translation>
     </message>
@@ -5510,10 +5544,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>die Mitgliederliste</translation>
     </message>
     <message>
-        <source>which settings differ</source>
-        <translation>welche Einstellungen abweichen</translation>
-    </message>
-    <message>
         <source>the client configuration</source>
         <translation>die Client-Konfiguration</translation>
     </message>
@@ -5773,13 +5803,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} refuses these credentials a part of the answers</source>
-        <translation>
-            <numerusform>{nodes} verweigert diesen Zugangsdaten einen Teil der Antworten</numerusform>
-            <numerusform>{nodes} verweigern diesen Zugangsdaten einen Teil der Antworten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>the permission {permissions} is missing</source>
         <translation>
             <numerusform>es fehlt die Berechtigung {permissions}</numerusform>
@@ -5798,13 +5821,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>
             <numerusform>{nodes} leitet {endpoints} zu {redirectTo} um</numerusform>
             <numerusform>{nodes} leiten {endpoints} zu {redirectTo} um</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
-        <translation>
-            <numerusform>{nodes} beantwortet {endpoints} mit einer Webseite: vielleicht steht eine Anmeldeseite oder ein anderes Programm davor</numerusform>
-            <numerusform>{nodes} beantworten {endpoints} mit einer Webseite: vielleicht steht eine Anmeldeseite oder ein anderes Programm davor</numerusform>
         </translation>
     </message>
     <message>
@@ -5830,19 +5846,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         </translation>
     </message>
     <message>
-        <source>the answer of {nodes} to {endpoints} cannot be read</source>
-        <translation>die Antwort von {nodes} auf {endpoints} ist nicht lesbar</translation>
-    </message>
-    <message>
         <source>the answer of {nodes} to {endpoints} is too large</source>
         <translation>die Antwort von {nodes} auf {endpoints} ist zu groß</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} limits the rate of requests</source>
-        <translation>
-            <numerusform>{nodes} begrenzt die Zahl der Anfragen</numerusform>
-            <numerusform>{nodes} begrenzen die Zahl der Anfragen</numerusform>
-        </translation>
     </message>
     <message>
         <source>the certificate of {nodes} is expired or not yet valid</source>
@@ -5877,10 +5882,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>the certificate of {nodes} is for another name</source>
         <translation>das Zertifikat von {nodes} gilt für einen anderen Namen</translation>
-    </message>
-    <message>
-        <source>pinned is {oldPin}, now it is {newPin}</source>
-        <translation>gepinnt ist {oldPin}, jetzt ist es {newPin}</translation>
     </message>
     <message>
         <source>the public key of {nodes} is not the pinned one</source>
@@ -6351,13 +6352,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>it still answers {answersOn}</source>
-        <translation>
-            <numerusform>{answersOn} beantwortet er noch</numerusform>
-            <numerusform>{answersOn} beantworten sie noch</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes} startet</numerusform>
@@ -6506,10 +6500,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>requests fail seemingly at random</source>
         <translation>Anfragen schlagen scheinbar zufällig fehl</translation>
-    </message>
-    <message>
-        <source>no node is left to serve</source>
-        <translation>kein Knoten ist mehr in Betrieb</translation>
     </message>
     <message numerus="yes">
         <source>{count} more is critical</source>
@@ -7419,12 +7409,6 @@ See which control plane it reads them from, and whether it reaches it. Without i
 Prüfen Sie, von welcher Control Plane er sie liest und ob er dorthin kommt. Ohne sie wird nie eine geladen.</translation>
     </message>
     <message>
-        <source>Count the errors twice, a minute apart.
-The number rises: read them.</source>
-        <translation>Zählen Sie die Fehler zweimal, im Abstand einer Minute.
-Die Zahl steigt: die Fehler lesen.</translation>
-    </message>
-    <message>
         <source>See for how long the machine&apos;s processes have run.
 Under five minutes: wait; longer: read the journal.</source>
         <translation>Prüfen Sie, wie lange die Prozesse des Rechners schon laufen.
@@ -7525,12 +7509,6 @@ Schnell 200: es liegt am Netz oder an einer Firewall; derselbe Fehler wie von hi
 No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
         <translation>Prüfen Sie, wie sich jeder Knoten meldet; wer lebt, wurde vor weniger als zwei Minuten gesehen.
 Keine frische Zeile: der Cluster-Betrieb ist aus, oder er benutzt eine andere Datenbank; eine Adresse, die die anderen nicht erreichen: OverrideHostname oder AdvertiseAddress setzen.</translation>
-    </message>
-    <message>
-        <source>See whether one session blocks the others: many rows have its number in blocked_by.
-No rows: no lock is involved.</source>
-        <translation>Prüfen Sie, ob eine Sitzung die anderen sperrt: ihre Nummer steht in vielen Zeilen unter blocked_by.
-Keine Zeilen: es ist keine Sperre.</translation>
     </message>
     <message>
         <source>This is no fault: containers and address translation give the nodes inner addresses.
@@ -10227,14 +10205,6 @@ Unter 65536: LimitNOFILE mit systemctl edit erhöhen und ihn neu starten; genug:
         <translation>{part} der Anfragen scheitern</translation>
     </message>
     <message>
-        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
-        <translation>der Proxy schickt {strange} von {connections} Verbindungen zu einem Server mit {version}, der kein Knoten dieses Clusters ist</translation>
-    </message>
-    <message>
-        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
-        <translation>der Proxy führt zu einem Server mit {version}, der kein Knoten dieses Clusters ist</translation>
-    </message>
-    <message>
         <source>See which servers the proxy knows.
 A server that is not one of your nodes: correct its address, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; only your nodes: go to the next step.</source>
         <translation>Prüfen Sie, welche Server der Proxy kennt.
@@ -11592,10 +11562,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>der Server konnte nicht das ganze Paket sammeln: {1}</translation>
     </message>
     <message>
-        <source>the server may not read or write config.json</source>
-        <translation>der Server darf config.json nicht lesen oder schreiben</translation>
-    </message>
-    <message>
         <source>the system of {nodes} is {1}</source>
         <translation>das System von {nodes} ist {1}</translation>
     </message>
@@ -12872,13 +12838,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
             <numerusform>{nodes} sind abgestürzt</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} ended without shutting down, as if killed</source>
-        <translation>
-            <numerusform>{nodes} endete ohne herunterzufahren, wie nach einem Kill</numerusform>
-            <numerusform>{nodes} endeten ohne herunterzufahren, wie nach einem Kill</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{nodes} started again and again</source>
         <translation>{nodes} startete immer wieder neu</translation>
@@ -13318,10 +13277,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>The impact on users is unknown: nothing is being checked.</source>
         <translation>Die Auswirkung auf die Benutzer ist unbekannt: Zurzeit wird nichts geprüft.</translation>
-    </message>
-    <message>
-        <source>Nobody is served: no node is running.</source>
-        <translation>Der Dienst ist für alle ausgefallen: Kein Knoten läuft.</translation>
     </message>
     <message>
         <source>{share} of test requests to the users&apos; address fail.</source>
@@ -14162,14 +14117,6 @@ Fehler und keine Tabelle: den Speicher reparieren, denn ohne ihn stuft Patroni d
         <translation>{node} ist von {others} abgetrennt: er sieht niemanden, niemand sieht ihn{cut}, und er wählt sich selbst zum Leader und führt die geplanten Jobs ein zweites Mal aus</translation>
     </message>
     <message>
-        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
-        <translation>der Proxy antwortet mit HTTP {status}{cut}, und die Antwort stammt von keinem Knoten</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
-        <translation>{failed} von {connections} Anfragen durch den Proxy scheiterten mit HTTP {status}{cut}, und kein Knoten hat so geantwortet</translation>
-    </message>
-    <message>
         <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
         <translation>die WebSockets der Browser werden abgelehnt{cut}, weil ihr Origin {origin} nicht die SiteURL {siteUrl} der Server ist</translation>
     </message>
@@ -14712,14 +14659,6 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <translation>{part} kennt den Bucket nicht</translation>
     </message>
     <message>
-        <source>{part} has a certificate that the nodes do not accept</source>
-        <translation>{part} hat ein Zertifikat, das die Knoten ablehnen</translation>
-    </message>
-    <message>
-        <source>{part} has a name that does not resolve</source>
-        <translation>{part} hat einen Namen, der sich nicht auflösen lässt</translation>
-    </message>
-    <message>
         <source>{part} is full</source>
         <translation>{part} ist voll</translation>
     </message>
@@ -14830,14 +14769,6 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
     <message>
         <source>{failed} of the last {attempts} attempts failed</source>
         <translation>{failed} der letzten {attempts} Versuche schlugen fehl</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average, instead of {usualMs}</source>
-        <translation>es dauert im Mittel {ms} statt {usualMs}</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average</source>
-        <translation>es dauert im Mittel {ms}</translation>
     </message>
     <message>
         <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
@@ -16013,22 +15944,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>eine fehlgeschlagene Zustandsprüfung auf {nodes}</translation>
     </message>
     <message>
-        <source>repeated restarts of {nodes}</source>
-        <translation>wiederholte Neustarts von {nodes}</translation>
-    </message>
-    <message>
-        <source>a crash of {nodes}</source>
-        <translation>ein Absturz von {nodes}</translation>
-    </message>
-    <message>
-        <source>a failed start of {nodes}</source>
-        <translation>ein fehlgeschlagener Start von {nodes}</translation>
-    </message>
-    <message>
-        <source>lack of memory on {nodes}</source>
-        <translation>Speichermangel auf {nodes}</translation>
-    </message>
-    <message>
         <source>a full disk on {nodes}</source>
         <translation>eine volle Festplatte auf {nodes}</translation>
     </message>
@@ -16049,20 +15964,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>die Knoten hatten verschiedene Einstellungen</translation>
     </message>
     <message>
-        <source>the guide held a change that made things worse</source>
-        <translation>die Anleitung hielt eine Änderung an, die zu einer Verschlechterung führte</translation>
-    </message>
-    <message>
-        <source>a wrong clock on {nodes}</source>
-        <translation>eine falsch gehende Uhr auf {nodes}</translation>
-    </message>
-    <message>
         <source>errors at the proxy</source>
         <translation>Fehler am Proxy</translation>
-    </message>
-    <message>
-        <source>WebSockets were refused by {nodes}</source>
-        <translation>WebSockets wurden abgelehnt ({nodes})</translation>
     </message>
     <message>
         <source>slow answers from {nodes}</source>
@@ -16085,28 +15988,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>eine Sperre auf {nodes}</translation>
     </message>
     <message>
-        <source>the database took no writes</source>
-        <translation>die Datenbank nahm keine Schreibzugriffe an</translation>
-    </message>
-    <message>
         <source>replication to {nodes} fell behind</source>
         <translation>die Replikation zu {nodes} geriet in Rückstand</translation>
-    </message>
-    <message>
-        <source>a shortage of database connections</source>
-        <translation>zu wenige freie Datenbankverbindungen</translation>
-    </message>
-    <message>
-        <source>a fault in “{part}”</source>
-        <translation>eine Störung bei „{part}“</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported</source>
-        <translation>„{reason}“ wurde gemeldet</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported for {nodes}</source>
-        <translation>„{reason}“ wurde gemeldet ({nodes})</translation>
     </message>
     <message>
         <source>requests were slow</source>
@@ -16206,10 +16089,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Too little load has been recorded so far.</source>
         <translation>Die Last wurde noch nicht lange genug aufgezeichnet.</translation>
-    </message>
-    <message>
-        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
-        <translation>Etwa {share} je {cores}-Kern-Knoten, geschätzt nach der Last am {hour}. Stunden mit Daten: {hours}.</translation>
     </message>
     <message>
         <source>The others lack the CPU for your busiest hour</source>
@@ -16409,14 +16288,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Benutzer konnten keine Nachrichten lesen</translation>
     </message>
     <message>
-        <source>a fault of the database</source>
-        <translation>eine Störung der Datenbank</translation>
-    </message>
-    <message>
-        <source>a fault of the file store</source>
-        <translation>eine Störung des Dateispeichers</translation>
-    </message>
-    <message>
         <source>not counting {nodes}, {clause}</source>
         <translation>abgesehen von {nodes}: {clause}</translation>
     </message>
@@ -16541,10 +16412,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Der Dienst ist ausgefallen: Kein Knoten kann in die Datenbank schreiben.</translation>
     </message>
     <message>
-        <source>Nobody is served: no node answers.</source>
-        <translation>Der Dienst ist für alle ausgefallen: Kein Knoten antwortet.</translation>
-    </message>
-    <message>
         <source>Users cannot connect: the certificate of their address has expired.</source>
         <translation>Benutzer können sich nicht verbinden: Das Zertifikat der öffentlichen Adresse ist abgelaufen.</translation>
     </message>
@@ -16555,10 +16422,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Users are affected, but nothing shows that this problem is why.</source>
         <translation>Benutzer sind betroffen, aber nichts deutet auf dieses Problem als Ursache.</translation>
-    </message>
-    <message>
-        <source>wrong answers from {nodes}</source>
-        <translation>falsche Antworten von {nodes}</translation>
     </message>
     <message>
         <source>this computer cannot reach {nodes}, while the public address answers</source>
@@ -16579,10 +16442,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>No longer checked, so this may not be over</source>
         <translation>Wird nicht mehr geprüft und besteht vielleicht noch</translation>
-    </message>
-    <message>
-        <source>an expired certificate on {nodes}</source>
-        <translation>ein abgelaufenes Zertifikat ({nodes})</translation>
     </message>
     <message>
         <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
@@ -18230,6 +18089,437 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <source>Will every backup connect directly to PostgreSQL?</source>
         <translation>Verbindet sich jede Sicherung direkt mit PostgreSQL?</translation>
     </message>
+    <message>
+        <source>{nodes} is down: it crashed or was killed</source>
+        <translation>{nodes} ist ausgefallen: abgestürzt oder hart beendet</translation>
+    </message>
+    <message>
+        <source>The service</source>
+        <translation>Der Dienst</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node is running.</source>
+        <translation>{product} ist ausgefallen: Kein Knoten läuft.</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node answers.</source>
+        <translation>{product} ist ausgefallen: Kein Knoten antwortet.</translation>
+    </message>
+    <message>
+        <source>no node can serve users</source>
+        <translation>kein Knoten kann Benutzer bedienen</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average, instead of {usualMs}</source>
+        <translation>eine Anfrage dauert im Mittel {ms} statt {usualMs}</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average</source>
+        <translation>eine Anfrage dauert im Mittel {ms}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses some requests: the credentials lack a permission</source>
+        <translation>
+            <numerusform>{nodes} lehnt manche Anfragen ab: den Zugangsdaten fehlt eine Berechtigung</numerusform>
+            <numerusform>{nodes} lehnen manche Anfragen ab: den Zugangsdaten fehlt eine Berechtigung</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} rejected the credentials</source>
+        <translation>die Zugangsdaten wurden von {nodes} abgelehnt</translation>
+    </message>
+    <message>
+        <source>the credentials lacked a permission on {nodes}</source>
+        <translation>den Zugangsdaten fehlte auf {nodes} eine Berechtigung</translation>
+    </message>
+    <message>
+        <source>{nodes} refused monitoring requests</source>
+        <translation>Monitoring-Anfragen wurden von {nodes} abgelehnt</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with a web page{cut} to {endpoints}: a login page or another program may be in the way</source>
+        <translation>
+            <numerusform>{nodes} antwortet mit einer Webseite{cut} auf {endpoints}: vielleicht ist eine Anmeldeseite oder ein anderes Programm vorgeschaltet</numerusform>
+            <numerusform>{nodes} antworten mit einer Webseite{cut} auf {endpoints}: vielleicht ist eine Anmeldeseite oder ein anderes Programm vorgeschaltet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is rate-limiting requests</source>
+        <translation>
+            <numerusform>{nodes} drosselt Anfragen</numerusform>
+            <numerusform>{nodes} drosseln Anfragen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends unreadable answers{cut} to {endpoints}</source>
+        <translation>
+            <numerusform>{nodes} liefert unlesbare Antworten{cut} auf {endpoints}</numerusform>
+            <numerusform>{nodes} liefern unlesbare Antworten{cut} auf {endpoints}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answers from {nodes}</source>
+        <translation>unerwartete Antworten von {nodes}</translation>
+    </message>
+    <message>
+        <source>answers from {nodes} were too large</source>
+        <translation>Antworten von {nodes} waren zu groß</translation>
+    </message>
+    <message>
+        <source>requests to {nodes} hit a rate limit</source>
+        <translation>Anfragen an {nodes} liefen in ein Rate-Limit</translation>
+    </message>
+    <message>
+        <source>the pin is {oldPin}, but the key is now {newPin}</source>
+        <translation>gepinnt ist {oldPin}, der Schlüssel ist jetzt aber {newPin}</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was about to expire</source>
+        <translation>das Zertifikat von {nodes} stand kurz vor dem Ablauf</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was not trusted</source>
+        <translation>das Zertifikat von {nodes} war nicht vertrauenswürdig</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was for another name</source>
+        <translation>das Zertifikat von {nodes} galt für einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} did not match its pin</source>
+        <translation>der öffentliche Schlüssel von {nodes} war nicht der gepinnte</translation>
+    </message>
+    <message>
+        <source>a component failed on {nodes} ({component})</source>
+        <translation>eine Komponente fiel auf {nodes} aus ({component})</translation>
+    </message>
+    <message>
+        <source>this workstation had no network</source>
+        <translation>dieser Rechner hatte kein Netzwerk</translation>
+    </message>
+    <message>
+        <source>this computer could not reach the cluster</source>
+        <translation>dieser Rechner erreichte den Cluster nicht</translation>
+    </message>
+    <message>
+        <source>a secret could not be read</source>
+        <translation>ein Secret war nicht lesbar</translation>
+    </message>
+    <message>
+        <source>some checks were waiting for your agreement</source>
+        <translation>einige Prüfungen warteten auf Ihre Zustimmung</translation>
+    </message>
+    <message>
+        <source>the nodes have different {setting}: {values}</source>
+        <translation>die Knoten unterscheiden sich bei {setting}: {values}</translation>
+    </message>
+    <message>
+        <source>the nodes had different database schemas</source>
+        <translation>die Knoten hatten unterschiedliche Datenbankschemas</translation>
+    </message>
+    <message>
+        <source>the nodes had different plugins</source>
+        <translation>die Knoten hatten unterschiedliche Plugins</translation>
+    </message>
+    <message>
+        <source>a configuration change was put on hold</source>
+        <translation>eine Konfigurationsänderung wurde angehalten</translation>
+    </message>
+    <message>
+        <source>the clock was wrong on {nodes}</source>
+        <translation>die Uhr ging auf {nodes} falsch</translation>
+    </message>
+    <message>
+        <source>session {pid} is blocking other statements on {nodes}</source>
+        <translation>Sitzung {pid} blockiert andere Anweisungen auf {nodes}</translation>
+    </message>
+    <message>
+        <source>the database accepted no writes</source>
+        <translation>die Datenbank nahm keine Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>the database had more than one primary</source>
+        <translation>die Datenbank hatte mehr als einen Primärserver</translation>
+    </message>
+    <message>
+        <source>database connections ran out</source>
+        <translation>die Datenbankverbindungen gingen aus</translation>
+    </message>
+    <message>
+        <source>a replication slot on {nodes} fell behind</source>
+        <translation>ein Replikationsslot auf {nodes} geriet in Rückstand</translation>
+    </message>
+    <message>
+        <source>{nodes} had invalid indexes</source>
+        <translation>auf {nodes} gab es ungültige Indizes</translation>
+    </message>
+    <message>
+        <source>transaction ids on {nodes} approached wraparound</source>
+        <translation>die Transaktions-IDs auf {nodes} näherten sich dem Überlauf</translation>
+    </message>
+    <message>
+        <source>the status of {nodes} could not be read</source>
+        <translation>der Status von {nodes} war nicht lesbar</translation>
+    </message>
+    <message>
+        <source>posts were lost between nodes</source>
+        <translation>Beiträge gingen zwischen Knoten verloren</translation>
+    </message>
+    <message>
+        <source>posts were slow to reach other nodes</source>
+        <translation>Beiträge erreichten andere Knoten verzögert</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer</source>
+        <translation>der Gossip-Port von {nodes} antwortete nicht</translation>
+    </message>
+    <message>
+        <source>other nodes suspected {nodes} of having failed</source>
+        <translation>andere Knoten vermuteten einen Ausfall von {nodes}</translation>
+    </message>
+    <message>
+        <source>a background job failed</source>
+        <translation>ein Hintergrundjob schlug fehl</translation>
+    </message>
+    <message>
+        <source>a background job was stuck</source>
+        <translation>ein Hintergrundjob hing</translation>
+    </message>
+    <message>
+        <source>searches fell back to the database</source>
+        <translation>die Suche wich auf die Datenbank aus</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} crashed or was killed</source>
+        <translation>
+            <numerusform>{nodes} stürzte ab oder wurde hart beendet</numerusform>
+            <numerusform>{nodes} stürzten ab oder wurden hart beendet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} failed to start</source>
+        <translation>der Start von {nodes} schlug fehl</translation>
+    </message>
+    <message>
+        <source>{nodes} kept restarting</source>
+        <translation>auf {nodes} kam es wiederholt zu Neustarts</translation>
+    </message>
+    <message>
+        <source>{nodes} kept logging the same error</source>
+        <translation>im Log von {nodes} wiederholte sich derselbe Fehler</translation>
+    </message>
+    <message>
+        <source>other nodes could not get the status of {nodes}</source>
+        <translation>andere Knoten konnten den Status von {nodes} nicht abrufen</translation>
+    </message>
+    <message>
+        <source>the cluster had a member that is not in the cluster file</source>
+        <translation>der Cluster hatte ein Mitglied, das nicht in der Clusterdatei steht</translation>
+    </message>
+    <message>
+        <source>the nodes did not form a cluster</source>
+        <translation>die Knoten bildeten keinen Cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers other checks ({answersOn})</source>
+        <translation>
+            <numerusform>auf andere Prüfungen antwortet er noch ({answersOn})</numerusform>
+            <numerusform>auf andere Prüfungen antworten sie noch ({answersOn})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+If the number rises, read the errors.</source>
+        <translation>Zählen Sie die Fehler zweimal, im Abstand einer Minute.
+Steigt die Zahl, lesen Sie die Fehler.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was starting</source>
+        <translation>
+            <numerusform>{nodes} startete gerade</numerusform>
+            <numerusform>{nodes} starteten gerade</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was draining</source>
+        <translation>
+            <numerusform>{nodes} war im Drain-Modus</numerusform>
+            <numerusform>{nodes} waren im Drain-Modus</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was in maintenance</source>
+        <translation>
+            <numerusform>{nodes} war in Wartung</numerusform>
+            <numerusform>{nodes} waren in Wartung</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} refused WebSockets</source>
+        <translation>WebSockets wurden von {nodes} abgelehnt</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not be read</source>
+        <translation>Kubernetes ließ sich nicht abfragen</translation>
+    </message>
+    <message>
+        <source>{nodes} failed in Kubernetes</source>
+        <translation>Kubernetes meldete einen Ausfall von {nodes}</translation>
+    </message>
+    <message>
+        <source>some pods were missing</source>
+        <translation>einige Pods fehlten</translation>
+    </message>
+    <message>
+        <source>a rollout was stuck</source>
+        <translation>ein Rollout hing</translation>
+    </message>
+    <message>
+        <source>the proxy reaches no node (HTTP {status})</source>
+        <translation>der Proxy erreicht keinen Knoten (HTTP {status})</translation>
+    </message>
+    <message>
+        <source>the proxy itself answers with HTTP {status}</source>
+        <translation>der Proxy selbst antwortet mit HTTP {status}</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}</source>
+        <translation>{failed} von {connections} Anfragen über den Proxy scheiterten mit HTTP {status}</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server outside this cluster (version {version})</source>
+        <translation>der Proxy schickt {strange} von {connections} Verbindungen an einen Server außerhalb dieses Clusters (Version {version})</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server outside this cluster (version {version})</source>
+        <translation>der Proxy führt zu einem Server außerhalb dieses Clusters (Version {version})</translation>
+    </message>
+    <message>
+        <source>the proxy left out {nodes}</source>
+        <translation>der Proxy ließ {nodes} aus</translation>
+    </message>
+    <message>
+        <source>the proxy was misconfigured</source>
+        <translation>der Proxy war falsch konfiguriert</translation>
+    </message>
+    <message>
+        <source>the configuration</source>
+        <translation>die Konfiguration</translation>
+    </message>
+    <message>
+        <source>the licence needed renewing</source>
+        <translation>die Lizenz musste verlängert werden</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others.
+The same number in blocked_by in many rows: that session holds the lock; no rows: no lock is involved.</source>
+        <translation>Prüfen Sie, ob eine Sitzung die anderen blockiert.
+Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperre; keine Zeilen: es liegt an keiner Sperre.</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} was slow</source>
+        <translation>das Plugin {timerOf} war langsam</translation>
+    </message>
+    <message>
+        <source>{part} was slow</source>
+        <translation>{part} war langsam</translation>
+    </message>
+    <message>
+        <source>{part} failed</source>
+        <translation>{part} fiel aus</translation>
+    </message>
+    <message>
+        <source>{why} (seen on {nodes})</source>
+        <translation>{why} (beobachtet auf {nodes})</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} had expired</source>
+        <translation>das Zertifikat von {nodes} war abgelaufen</translation>
+    </message>
+    <message>
+        <source>the upgrade to {version} was put on hold</source>
+        <translation>das Upgrade auf {version} wurde angehalten</translation>
+    </message>
+    <message>
+        <source>outage: {why}</source>
+        <translation>Ausfall: {why}</translation>
+    </message>
+    <message>
+        <source>{clause} on {version}</source>
+        <translation>{clause} (Version {version})</translation>
+    </message>
+    <message>
+        <source>{title} (made up)</source>
+        <translation>{title} (erfunden)</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from one hour.</source>
+        <translation>Etwa {share} je {cores}-Kern-Knoten, geschätzt anhand einer Stunde.</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from the busiest of {hours} hours ({hour}).</source>
+        <translation>Etwa {share} je {cores}-Kern-Knoten, geschätzt anhand der lastreichsten von {hours} Stunden ({hour}).</translation>
+    </message>
+    <message>
+        <source>the name of {part} did not resolve</source>
+        <translation>{part} war per DNS nicht auflösbar</translation>
+    </message>
+    <message>
+        <source>the name of {part} does not resolve</source>
+        <translation>{part} ist per DNS nicht auflösbar</translation>
+    </message>
+    <message>
+        <source>the nodes reject the certificate of {part}</source>
+        <translation>{part} hat ein Zertifikat, das die Knoten ablehnen</translation>
+    </message>
+    <message>
+        <source>the nodes rejected the certificate of {part}</source>
+        <translation>{part} hatte ein Zertifikat, das die Knoten ablehnten</translation>
+    </message>
+    <message>
+        <source>the server has no permission to read or write config.json</source>
+        <translation>der Server darf config.json nicht lesen oder schreiben</translation>
+    </message>
+    <message>
+        <source>{part} could not be reached</source>
+        <translation>{part} war nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>{part} could not save its data</source>
+        <translation>{part} konnte die eigenen Daten nicht speichern</translation>
+    </message>
+    <message>
+        <source>{part} denied access</source>
+        <translation>{part} verweigerte den Zugriff</translation>
+    </message>
+    <message>
+        <source>{part} did not answer</source>
+        <translation>{part} antwortete nicht</translation>
+    </message>
+    <message>
+        <source>{part} did not have the bucket</source>
+        <translation>{part} kannte den Bucket nicht</translation>
+    </message>
+    <message>
+        <source>{part} needed an encrypted connection</source>
+        <translation>{part} verlangte eine verschlüsselte Verbindung</translation>
+    </message>
+    <message>
+        <source>{part} refused connections</source>
+        <translation>{part} lehnte Verbindungen ab</translation>
+    </message>
+    <message>
+        <source>{part} refused the user or password</source>
+        <translation>{part} lehnte Benutzer oder Passwort ab</translation>
+    </message>
+    <message>
+        <source>{part} was a read-only replica</source>
+        <translation>{part} war ein schreibgeschütztes Replikat</translation>
+    </message>
+    <message>
+        <source>{part} was full</source>
+        <translation>{part} war voll</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18908,10 +19198,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Fortschritt</translation>
     </message>
     <message>
-        <source>Cannot open the bundle</source>
-        <translation>Das Bundle lässt sich nicht öffnen</translation>
-    </message>
-    <message>
         <source>Bundle</source>
         <translation>Bundle</translation>
     </message>
@@ -18981,10 +19267,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Optionen: %1</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
         <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
         <translation>Diese Zeilen könnten ein Secret enthalten, das Rollcall nicht kennt. Sehen Sie sie an, bevor Sie das Archiv weitergeben:</translation>
     </message>
@@ -19037,17 +19319,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Read the logs</source>
         <translation>Logs lesen</translation>
-    </message>
-    <message>
-        <source>These files are not enough for a verdict.</source>
-        <translation>Diese Dateien reichen für eine Bewertung nicht aus.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Findings: %n problem(s)</source>
-        <translation>
-            <numerusform>Befunde: %n Problem</numerusform>
-            <numerusform>Befunde: %n Probleme</numerusform>
-        </translation>
     </message>
     <message>
         <source>No lasting failure found in these files.</source>
@@ -19679,10 +19950,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Teil von %1, %2</translation>
     </message>
     <message>
-        <source>opened file</source>
-        <translation>geöffnete Datei</translation>
-    </message>
-    <message>
         <source>Help</source>
         <translation>Hilfe</translation>
     </message>
@@ -19876,6 +20143,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>No history is kept</source>
         <translation>Es wird kein Verlauf gespeichert</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>Nicht gelesen: %1</translation>
     </message>
 </context>
 <context>
@@ -20997,10 +21268,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Der Cluster wird gerade zum ersten Mal abgefragt.</translation>
     </message>
     <message>
-        <source>Enter the wanted version, such as 10.12.0.</source>
-        <translation>Geben Sie die Zielversion ein, etwa 10.12.0.</translation>
-    </message>
-    <message>
         <source>The plan is refused for the reasons below.</source>
         <translation>Der Plan ist abgelehnt; die Gründe stehen unten.</translation>
     </message>
@@ -21023,6 +21290,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Bring %1 to %2…</source>
         <translation>%1 auf %2 bringen…</translation>
+    </message>
+    <message>
+        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <translation>Geben Sie die Zielversion mit allen drei Zahlen ein.</translation>
     </message>
 </context>
 <context>
@@ -21678,6 +21949,18 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <source>impact unknown for %1</source>
         <translation>Auswirkung für %1 unbekannt</translation>
     </message>
+    <message>
+        <source>available · this month is made up</source>
+        <translation>verfügbar · dieser Monat ist erfunden</translation>
+    </message>
+    <message>
+        <source>No other node does the job of %1</source>
+        <translation>Kein anderer Knoten übernimmt die Aufgabe von %1</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>Überfällig</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -22210,6 +22493,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Trends: open the chart&apos;s menu</source>
         <translation>Verlauf: Kontextmenü des Diagramms</translation>
+    </message>
+    <message>
+        <source>Incidents: acknowledge</source>
+        <translation>Vorfälle: bestätigen</translation>
     </message>
 </context>
 <context>
@@ -23197,6 +23484,41 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     </message>
 </context>
 <context>
+    <name>rollcall::OpenedBundlePage</name>
+    <message>
+        <source>Ca&amp;ncel</source>
+        <translation>Abbreche&amp;n</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>What the Board shows is not repeated here.</source>
+        <translation>Was die Übersicht zeigt, wird hier nicht wiederholt.</translation>
+    </message>
+    <message>
+        <source>There is no Board, because this bundle has no usable recording of the cluster.</source>
+        <translation>Es gibt keine Übersicht, weil dieses Bundle keine brauchbare Aufzeichnung des Clusters enthält.</translation>
+    </message>
+    <message>
+        <source>The files add nothing to the Board.</source>
+        <translation>Die Dateien zeigen nicht mehr als die Übersicht.</translation>
+    </message>
+    <message>
+        <source>These files are not enough for a verdict.</source>
+        <translation>Diese Dateien reichen für eine Bewertung nicht aus.</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Bundle</translation>
+    </message>
+    <message>
+        <source>findings, files, support packet</source>
+        <translation>Befunde, Dateien, Support-Paket</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
@@ -23436,8 +23758,15 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Befehl kopieren</translation>
     </message>
     <message>
-        <source>Who sees whom</source>
-        <translation>Wer sieht wen</translation>
+        <source>More details</source>
+        <translation>Weitere Einzelheiten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other check(s)</source>
+        <translation>
+            <numerusform>%n weitere Prüfung</numerusform>
+            <numerusform>%n weitere Prüfungen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23481,10 +23810,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <source>Opened file</source>
         <translation>Geöffnete Datei</translation>
     </message>
-    <message>
-        <source>%1 (file)</source>
-        <translation>%1 (Datei)</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -23515,6 +23840,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Until it has been read up to here, older findings such as leaks may be missing.</source>
         <translation>Solange die Aufzeichnung noch eingelesen wird, können ältere Befunde wie Lecks fehlen.</translation>
+    </message>
+    <message>
+        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <translation>Das Bundle wurde später erstellt (%1). Die Seite Bundle zeigt, was zu dieser Zeit nicht stimmte.</translation>
     </message>
 </context>
 <context>
@@ -23905,6 +24234,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>%1 cannot be opened.</source>
         <translation>%1 lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>Das Bundle lässt sich nicht öffnen</translation>
     </message>
 </context>
 <context>
@@ -24551,10 +24884,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>A live cluster is critical: %1</source>
-        <translation>Ein überwachter Cluster ist kritisch: %1</translation>
-    </message>
-    <message>
         <source>Add Your Cluster…</source>
         <translation>Eigener Cluster…</translation>
     </message>
@@ -24695,10 +25024,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Ausgabe</translation>
     </message>
     <message>
-        <source>It means</source>
-        <translation>Bedeutung</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>Ausführen</translation>
     </message>
@@ -24709,6 +25034,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Asking…</source>
         <translation>Abfrage läuft…</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Dann</translation>
     </message>
 </context>
 <context>
@@ -24735,6 +25064,10 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>What to do</source>
         <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>Also checked</source>
+        <translation>Ebenfalls geprüft</translation>
     </message>
 </context>
 <context>
@@ -24875,24 +25208,8 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>letzte Minute</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>Ansicht</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>Diagramm</translation>
-    </message>
-    <message>
         <source>The chart appears here once figures are stored.</source>
         <translation>Das Diagramm erscheint hier, sobald Messwerte gespeichert sind.</translation>
-    </message>
-    <message>
-        <source>What users do</source>
-        <translation>Was Benutzer tun</translation>
     </message>
 </context>
 <context>
@@ -25439,6 +25756,45 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Last hour</source>
         <translation>Letzte Stunde</translation>
+    </message>
+    <message>
+        <source>Measuring…</source>
+        <translation>Messung läuft…</translation>
+    </message>
+    <message>
+        <source>No request of a user was seen lately</source>
+        <translation>Zuletzt keine Benutzeranfragen gesehen</translation>
+    </message>
+    <message>
+        <source>Working: %1</source>
+        <translation>Funktioniert: %1</translation>
+    </message>
+    <message>
+        <source>Working: %1 · Not seen lately: %2</source>
+        <translation>Funktioniert: %1 · Zuletzt nicht gesehen: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersPanel</name>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Einzelheiten</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Less</source>
+        <translation>Weniger</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>Was Benutzer tun</translation>
     </message>
 </context>
 <context>

@@ -140,6 +140,13 @@
             <numerusform>%n more</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more service(s)</source>
+        <translation>
+            <numerusform>%n more service</numerusform>
+            <numerusform>%n more services</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Tile</name>
@@ -272,16 +279,6 @@
     </message>
 </context>
 <context>
-    <name>rollcall::BundleReport</name>
-    <message numerus="yes">
-        <source>Findings: %n problem(s)</source>
-        <translation>
-            <numerusform>Findings: %n problem</numerusform>
-            <numerusform>Findings: %n problems</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>rollcall::CompareCards</name>
     <message numerus="yes">
         <source>%n setting(s) differ as expected: each node&apos;s own address or name</source>
@@ -376,6 +373,16 @@
         <translation>
             <numerusform>After %n hour, then at growing intervals</numerusform>
             <numerusform>After %n hours, then at growing intervals</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProblemCard</name>
+    <message numerus="yes">
+        <source>%n other check(s)</source>
+        <translation>
+            <numerusform>%n other check</numerusform>
+            <numerusform>%n other checks</numerusform>
         </translation>
     </message>
 </context>

@@ -228,10 +228,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>No se puede iniciar el clúster integrado</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
-        <translation>Esto es una demostración. Provoque un fallo o pruebe otro producto en el menú Fallos.</translation>
-    </message>
-    <message>
         <source>The built-in cluster is closed.</source>
         <translation>El clúster integrado está cerrado.</translation>
     </message>
@@ -276,16 +272,20 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Todos los nodos</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Esto es una demostración. Rompa algo en el menú Fallos o ensaye una actualización en la Guía.</translation>
-    </message>
-    <message>
         <source>One Free Mattermost Server</source>
         <translation>Un servidor Mattermost gratuito</translation>
     </message>
     <message>
         <source>GitLab with Gitaly and Sidekiq</source>
         <translation>GitLab con Gitaly y Sidekiq</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
+        <translation>Esto es una demostración con un historial ficticio. Provoque un fallo o pruebe otro producto en el menú Fallos.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Esto es una demostración con un historial ficticio. Provoque un fallo en el menú Fallos o ensaye una actualización en la Guía.</translation>
     </message>
 </context>
 <context>
@@ -376,6 +376,29 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
             <numerusform>%n requiere atención</numerusform>
             <numerusform>%n requieren atención</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>BoardShape</name>
+    <message>
+        <source>Sees no other node</source>
+        <translation>No ve ningún otro nodo</translation>
+    </message>
+    <message>
+        <source>Seen by no node that it sees</source>
+        <translation>Ve nodos que no lo ven</translation>
+    </message>
+    <message>
+        <source>Not all see each other</source>
+        <translation>No todos se ven entre sí</translation>
+    </message>
+    <message>
+        <source>See each other</source>
+        <translation>Se ven entre sí</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -3647,10 +3670,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Iniciar</translation>
     </message>
     <message>
-        <source>Restore</source>
-        <translation>Reincorporar</translation>
-    </message>
-    <message>
         <source>Soak</source>
         <translation>Observar</translation>
     </message>
@@ -3738,6 +3757,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Other hosts</source>
         <translation>Otros hosts</translation>
     </message>
+    <message>
+        <source>Rejoin</source>
+        <translation>Reincorporar</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3809,6 +3832,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>no failed requests seen</source>
         <translation>no se han visto solicitudes fallidas</translation>
+    </message>
+    <message>
+        <source>Checking a possible problem.</source>
+        <translation>Comprobando un posible problema.</translation>
     </message>
 </context>
 <context>
@@ -4280,6 +4307,17 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
             <numerusform>%n más</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Goroutines of %1 are waiting here.</source>
+        <translation>Hay goroutines de %1 esperando aquí.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more service(s)</source>
+        <translation>
+            <numerusform>%n servicio más</numerusform>
+            <numerusform>%n servicios más</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ProblemSheet</name>
@@ -4318,10 +4356,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Show who sees whom</source>
         <translation>Mostrar quién ve a quién</translation>
-    </message>
-    <message>
-        <source>Each row shows whom that node sees.</source>
-        <translation>Cada fila muestra a quién ve ese nodo.</translation>
     </message>
     <message>
         <source>peer %1</source>
@@ -4372,10 +4406,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Cambios justo antes</translation>
     </message>
     <message>
-        <source>Also checked</source>
-        <translation>También comprobado</translation>
-    </message>
-    <message>
         <source>The server says</source>
         <translation>El servidor indica</translation>
     </message>
@@ -4402,6 +4432,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Restart…</source>
         <translation>Reiniciar…</translation>
+    </message>
+    <message>
+        <source>The cause is not certain</source>
+        <translation>La causa no está confirmada</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>Abrir Accesos</translation>
     </message>
 </context>
 <context>
@@ -5167,10 +5205,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>primary</source>
         <translation>primario</translation>
-    </message>
-    <message>
-        <source>%1 % CPU</source>
-        <translation>%1 % de CPU</translation>
     </message>
     <message>
         <source>Answers in %1</source>
@@ -7203,13 +7237,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
             <numerusform>{nodes} exigen un segundo factor, que la cuenta del token no ha configurado</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} refuses these credentials a part of the answers</source>
-        <translation>
-            <numerusform>{nodes} deniega parte de las respuestas con estas credenciales</numerusform>
-            <numerusform>{nodes} deniegan parte de las respuestas con estas credenciales</numerusform>
-        </translation>
-    </message>
     <message>
         <source>second factor missing</source>
         <translation>falta el segundo factor</translation>
@@ -7283,13 +7310,6 @@ Falta: publíquelo.</translation>
             <numerusform>{nodes} redirigen {endpoints} a {redirectTo}</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
-        <translation>
-            <numerusform>{nodes} responde a {endpoints} con una página web: puede haber delante una página de inicio de sesión u otro programa</numerusform>
-            <numerusform>{nodes} responden a {endpoints} con una página web: puede haber delante una página de inicio de sesión u otro programa</numerusform>
-        </translation>
-    </message>
     <message>
         <source>unexpected answer from {nodes} to {endpoints}: {detail}</source>
         <translation>respuesta inesperada a {endpoints} en {nodes}: {detail}</translation>
@@ -7349,10 +7369,6 @@ Allí es rápido: la red intermedia es lenta; también es lento: continúe.</tra
         <translation>Si solo este nodo va lento, compruebe si está sobrecargado: una carga muy superior a su número de procesadores.</translation>
     </message>
     <message>
-        <source>the answer of {nodes} to {endpoints} cannot be read</source>
-        <translation>no se puede leer la respuesta a {endpoints} en {nodes}</translation>
-    </message>
-    <message>
         <source>unreadable answer</source>
         <translation>respuesta ilegible</translation>
     </message>
@@ -7367,13 +7383,6 @@ Allí es rápido: la red intermedia es lenta; también es lento: continúe.</tra
     <message>
         <source>unexpected answer</source>
         <translation>respuesta inesperada</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} limits the rate of requests</source>
-        <translation>
-            <numerusform>{nodes} limita la frecuencia de solicitudes</numerusform>
-            <numerusform>{nodes} limitan la frecuencia de solicitudes</numerusform>
-        </translation>
     </message>
     <message>
         <source>rate limited</source>
@@ -7435,10 +7444,6 @@ Allí es rápido: la red intermedia es lenta; también es lento: continúe.</tra
             <numerusform>{nodes} tiene un certificado para {names}, no para {expected}</numerusform>
             <numerusform>{nodes} tienen certificados para {names}, no para {expected}</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>pinned is {oldPin}, now it is {newPin}</source>
-        <translation>la fijada es {oldPin} y la actual, {newPin}</translation>
     </message>
     <message>
         <source>See why the renewal does not work.
@@ -8770,13 +8775,6 @@ Para distinguirlos, ponga en ClusterSettings.OverrideHostname de cada nodo su no
         </translation>
     </message>
     <message numerus="yes">
-        <source>it still answers {answersOn}</source>
-        <translation>
-            <numerusform>aún responde a {answersOn}</numerusform>
-            <numerusform>aún responden a {answersOn}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes} está arrancando</numerusform>
@@ -8897,12 +8895,6 @@ See which control plane it reads them from, and whether it reaches it. Without i
 Compruebe de qué Control Plane las lee y si llega a él. Si no, nunca se cargará ninguna.</translation>
     </message>
     <message>
-        <source>Count the errors twice, a minute apart.
-The number rises: read them.</source>
-        <translation>Cuente los errores dos veces, con un minuto de diferencia.
-El número aumenta: léalos.</translation>
-    </message>
-    <message>
         <source>See for how long the machine&apos;s processes have run.
 Under five minutes: wait; longer: read the journal.</source>
         <translation>Compruebe cuánto llevan en ejecución los procesos de la máquina.
@@ -9001,14 +8993,6 @@ true: necesita más memoria; false y un número distinto de 0: se cae.</translat
     <message>
         <source>{part} of the requests fail</source>
         <translation>falla el {part} de las solicitudes</translation>
-    </message>
-    <message>
-        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
-        <translation>el proxy envía {strange} de {connections} conexiones a un servidor con {version} que no es un nodo de este clúster</translation>
-    </message>
-    <message>
-        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
-        <translation>el proxy dirige a un servidor con {version} que no es un nodo de este clúster</translation>
     </message>
     <message>
         <source>the proxy sends nothing to {nodes}</source>
@@ -9142,10 +9126,6 @@ Falta Upgrade $http_upgrade: añádalo al bloque location que termina en websock
     <message>
         <source>the member list</source>
         <translation>la lista de miembros</translation>
-    </message>
-    <message>
-        <source>which settings differ</source>
-        <translation>qué ajustes difieren</translation>
     </message>
     <message>
         <source>the client configuration</source>
@@ -9298,12 +9278,6 @@ Un 200 rápido: la causa es la red o un firewall; el mismo problema que desde aq
 No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
         <translation>Compruebe cómo se anuncia cada nodo; uno activo se habrá visto hace menos de dos minutos.
 Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; una dirección inaccesible para los demás: defina OverrideHostname o AdvertiseAddress.</translation>
-    </message>
-    <message>
-        <source>See whether one session blocks the others: many rows have its number in blocked_by.
-No rows: no lock is involved.</source>
-        <translation>Compruebe si una sesión bloquea a las demás: su número aparece en blocked_by en muchas filas.
-Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>See whether the connections are used up, and by whom: their sum is near max.</source>
@@ -9651,10 +9625,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>all fell silent, so either the cluster or this computer&apos;s connection to it has failed</source>
         <translation>todos dejaron de responder, así que falló el clúster o la conexión de este equipo con él</translation>
-    </message>
-    <message>
-        <source>no node is left to serve</source>
-        <translation>no queda ningún nodo que dé servicio</translation>
     </message>
     <message numerus="yes">
         <source>{count} more is critical</source>
@@ -11592,10 +11562,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>el servidor no pudo reunir todo el paquete: {1}</translation>
     </message>
     <message>
-        <source>the server may not read or write config.json</source>
-        <translation>el servidor no puede leer o escribir config.json</translation>
-    </message>
-    <message>
         <source>the system of {nodes} is {1}</source>
         <translation>el sistema de {nodes} es {1}</translation>
     </message>
@@ -12872,13 +12838,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
             <numerusform>{nodes} se cayeron</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} ended without shutting down, as if killed</source>
-        <translation>
-            <numerusform>{nodes} terminó sin un cierre ordenado, como con un kill</numerusform>
-            <numerusform>{nodes} terminaron sin un cierre ordenado, como con un kill</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{nodes} started again and again</source>
         <translation>{nodes} se reinició una y otra vez</translation>
@@ -13318,10 +13277,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>The impact on users is unknown: nothing is being checked.</source>
         <translation>Se desconoce el impacto en los usuarios: no se está comprobando nada.</translation>
-    </message>
-    <message>
-        <source>Nobody is served: no node is running.</source>
-        <translation>Nadie tiene servicio: no hay ningún nodo en marcha.</translation>
     </message>
     <message>
         <source>{share} of test requests to the users&apos; address fail.</source>
@@ -14162,14 +14117,6 @@ Falta {node}: inicie allí Patroni, no PostgreSQL, y volverá como réplica; sto
         <translation>{node} está aislado de {others}: no ve a nadie, nadie lo ve{cut}, se elige líder y ejecuta por duplicado las tareas programadas</translation>
     </message>
     <message>
-        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
-        <translation>el proxy responde HTTP {status}{cut}, y esa respuesta no procede de ningún nodo</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
-        <translation>hubo un error HTTP {status} en {failed} de {connections} solicitudes por el proxy{cut}, y esa respuesta no procede de ningún nodo</translation>
-    </message>
-    <message>
         <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
         <translation>se rechazan los WebSockets de los navegadores{cut} porque su origen {origin} no es la SiteURL {siteUrl} de los servidores</translation>
     </message>
@@ -14712,14 +14659,6 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
         <translation>{part} no tiene el bucket</translation>
     </message>
     <message>
-        <source>{part} has a certificate that the nodes do not accept</source>
-        <translation>{part} tiene un certificado que los nodos rechazan</translation>
-    </message>
-    <message>
-        <source>{part} has a name that does not resolve</source>
-        <translation>{part} tiene un nombre que no se resuelve</translation>
-    </message>
-    <message>
         <source>{part} is full</source>
         <translation>{part} no tiene espacio</translation>
     </message>
@@ -14830,14 +14769,6 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
     <message>
         <source>{failed} of the last {attempts} attempts failed</source>
         <translation>fallaron {failed} de los últimos {attempts} intentos</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average, instead of {usualMs}</source>
-        <translation>se tarda {ms} de media, en lugar de {usualMs}</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average</source>
-        <translation>se tarda {ms} de media</translation>
     </message>
     <message>
         <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
@@ -16013,22 +15944,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>una comprobación de estado fallida en {nodes}</translation>
     </message>
     <message>
-        <source>repeated restarts of {nodes}</source>
-        <translation>reinicios repetidos de {nodes}</translation>
-    </message>
-    <message>
-        <source>a crash of {nodes}</source>
-        <translation>un cierre inesperado de {nodes}</translation>
-    </message>
-    <message>
-        <source>a failed start of {nodes}</source>
-        <translation>un arranque fallido de {nodes}</translation>
-    </message>
-    <message>
-        <source>lack of memory on {nodes}</source>
-        <translation>falta de memoria en {nodes}</translation>
-    </message>
-    <message>
         <source>a full disk on {nodes}</source>
         <translation>un disco lleno en {nodes}</translation>
     </message>
@@ -16049,20 +15964,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>los nodos tenían ajustes distintos</translation>
     </message>
     <message>
-        <source>the guide held a change that made things worse</source>
-        <translation>la guía detuvo un cambio que empeoraba el servicio</translation>
-    </message>
-    <message>
-        <source>a wrong clock on {nodes}</source>
-        <translation>un reloj desajustado en {nodes}</translation>
-    </message>
-    <message>
         <source>errors at the proxy</source>
         <translation>errores en el proxy</translation>
-    </message>
-    <message>
-        <source>WebSockets were refused by {nodes}</source>
-        <translation>se rechazaron WebSockets en {nodes}</translation>
     </message>
     <message>
         <source>slow answers from {nodes}</source>
@@ -16085,28 +15988,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>un bloqueo en {nodes}</translation>
     </message>
     <message>
-        <source>the database took no writes</source>
-        <translation>la base de datos no aceptaba escrituras</translation>
-    </message>
-    <message>
         <source>replication to {nodes} fell behind</source>
         <translation>la replicación hacia {nodes} se retrasó</translation>
-    </message>
-    <message>
-        <source>a shortage of database connections</source>
-        <translation>falta de conexiones a la base de datos</translation>
-    </message>
-    <message>
-        <source>a fault in “{part}”</source>
-        <translation>un fallo en «{part}»</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported</source>
-        <translation>se notificó «{reason}»</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported for {nodes}</source>
-        <translation>se notificó «{reason}» en {nodes}</translation>
     </message>
     <message>
         <source>requests were slow</source>
@@ -16206,10 +16089,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Too little load has been recorded so far.</source>
         <translation>Aún no hay suficientes datos de carga.</translation>
-    </message>
-    <message>
-        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
-        <translation>Alrededor del {share} por nodo (núcleos: {cores}), según la carga del {hour}. Horas con datos: {hours}.</translation>
     </message>
     <message>
         <source>The others lack the CPU for your busiest hour</source>
@@ -16409,14 +16288,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>los usuarios no pudieron leer mensajes</translation>
     </message>
     <message>
-        <source>a fault of the database</source>
-        <translation>un fallo de la base de datos</translation>
-    </message>
-    <message>
-        <source>a fault of the file store</source>
-        <translation>un fallo del almacén de archivos</translation>
-    </message>
-    <message>
         <source>not counting {nodes}, {clause}</source>
         <translation>sin contar {nodes}, {clause}</translation>
     </message>
@@ -16541,10 +16412,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>El servicio está caído: ningún nodo puede escribir en la base de datos.</translation>
     </message>
     <message>
-        <source>Nobody is served: no node answers.</source>
-        <translation>Nadie tiene servicio: ningún nodo responde.</translation>
-    </message>
-    <message>
         <source>Users cannot connect: the certificate of their address has expired.</source>
         <translation>Los usuarios no pueden conectarse: el certificado de la dirección pública ha caducado.</translation>
     </message>
@@ -16555,10 +16422,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Users are affected, but nothing shows that this problem is why.</source>
         <translation>Hay usuarios afectados, pero nada indica que se deba a este problema.</translation>
-    </message>
-    <message>
-        <source>wrong answers from {nodes}</source>
-        <translation>respuestas incorrectas de {nodes}</translation>
     </message>
     <message>
         <source>this computer cannot reach {nodes}, while the public address answers</source>
@@ -16579,10 +16442,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>No longer checked, so this may not be over</source>
         <translation>Ya no se comprueba, así que puede seguir ocurriendo</translation>
-    </message>
-    <message>
-        <source>an expired certificate on {nodes}</source>
-        <translation>un certificado caducado en {nodes}</translation>
     </message>
     <message>
         <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
@@ -18230,6 +18089,437 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <source>Will every backup connect directly to PostgreSQL?</source>
         <translation>¿Se conectarán todas las copias de seguridad directamente a PostgreSQL?</translation>
     </message>
+    <message>
+        <source>{nodes} is down: it crashed or was killed</source>
+        <translation>{nodes} está caído: falló o se forzó su cierre</translation>
+    </message>
+    <message>
+        <source>The service</source>
+        <translation>El servicio</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node is running.</source>
+        <translation>{product} está caído: no hay ningún nodo en marcha.</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node answers.</source>
+        <translation>{product} está caído: ningún nodo responde.</translation>
+    </message>
+    <message>
+        <source>no node can serve users</source>
+        <translation>ningún nodo puede atender a los usuarios</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average, instead of {usualMs}</source>
+        <translation>una solicitud tarda {ms} de media, en lugar de {usualMs}</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average</source>
+        <translation>una solicitud tarda {ms} de media</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses some requests: the credentials lack a permission</source>
+        <translation>
+            <numerusform>{nodes} rechaza algunas solicitudes: a las credenciales les falta un permiso</numerusform>
+            <numerusform>{nodes} rechazan algunas solicitudes: a las credenciales les falta un permiso</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} rejected the credentials</source>
+        <translation>se rechazaron las credenciales en {nodes}</translation>
+    </message>
+    <message>
+        <source>the credentials lacked a permission on {nodes}</source>
+        <translation>a las credenciales les faltaba un permiso en {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} refused monitoring requests</source>
+        <translation>se rechazaron solicitudes de supervisión en {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with a web page{cut} to {endpoints}: a login page or another program may be in the way</source>
+        <translation>
+            <numerusform>{nodes} responde con una página web{cut} a {endpoints}: puede haber delante una página de inicio de sesión u otro programa</numerusform>
+            <numerusform>{nodes} responden con una página web{cut} a {endpoints}: puede haber delante una página de inicio de sesión u otro programa</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is rate-limiting requests</source>
+        <translation>
+            <numerusform>{nodes} limita la frecuencia de solicitudes</numerusform>
+            <numerusform>{nodes} limitan la frecuencia de solicitudes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends unreadable answers{cut} to {endpoints}</source>
+        <translation>
+            <numerusform>{nodes} envía respuestas ilegibles{cut} a {endpoints}</numerusform>
+            <numerusform>{nodes} envían respuestas ilegibles{cut} a {endpoints}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answers from {nodes}</source>
+        <translation>respuestas inesperadas de {nodes}</translation>
+    </message>
+    <message>
+        <source>answers from {nodes} were too large</source>
+        <translation>las respuestas de {nodes} eran demasiado grandes</translation>
+    </message>
+    <message>
+        <source>requests to {nodes} hit a rate limit</source>
+        <translation>las solicitudes a {nodes} alcanzaron un límite de frecuencia</translation>
+    </message>
+    <message>
+        <source>the pin is {oldPin}, but the key is now {newPin}</source>
+        <translation>la clave fijada es {oldPin}, pero la actual es {newPin}</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was about to expire</source>
+        <translation>el certificado de {nodes} estaba a punto de caducar</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was not trusted</source>
+        <translation>el certificado de {nodes} no era confiable</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was for another name</source>
+        <translation>el certificado de {nodes} era para otro nombre</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} did not match its pin</source>
+        <translation>la clave pública de {nodes} no era la fijada</translation>
+    </message>
+    <message>
+        <source>a component failed on {nodes} ({component})</source>
+        <translation>falló un componente en {nodes} ({component})</translation>
+    </message>
+    <message>
+        <source>this workstation had no network</source>
+        <translation>este equipo no tenía red</translation>
+    </message>
+    <message>
+        <source>this computer could not reach the cluster</source>
+        <translation>este equipo no podía acceder al clúster</translation>
+    </message>
+    <message>
+        <source>a secret could not be read</source>
+        <translation>no se pudo leer un secreto</translation>
+    </message>
+    <message>
+        <source>some checks were waiting for your agreement</source>
+        <translation>algunas comprobaciones esperaban su autorización</translation>
+    </message>
+    <message>
+        <source>the nodes have different {setting}: {values}</source>
+        <translation>los nodos difieren en {setting}: {values}</translation>
+    </message>
+    <message>
+        <source>the nodes had different database schemas</source>
+        <translation>los nodos tenían esquemas de base de datos distintos</translation>
+    </message>
+    <message>
+        <source>the nodes had different plugins</source>
+        <translation>los nodos tenían plugins distintos</translation>
+    </message>
+    <message>
+        <source>a configuration change was put on hold</source>
+        <translation>un cambio de configuración quedó en espera</translation>
+    </message>
+    <message>
+        <source>the clock was wrong on {nodes}</source>
+        <translation>el reloj estaba desajustado en {nodes}</translation>
+    </message>
+    <message>
+        <source>session {pid} is blocking other statements on {nodes}</source>
+        <translation>la sesión {pid} bloquea otras sentencias en {nodes}</translation>
+    </message>
+    <message>
+        <source>the database accepted no writes</source>
+        <translation>la base de datos no aceptaba escrituras</translation>
+    </message>
+    <message>
+        <source>the database had more than one primary</source>
+        <translation>la base de datos tenía más de un primario</translation>
+    </message>
+    <message>
+        <source>database connections ran out</source>
+        <translation>se agotaron las conexiones a la base de datos</translation>
+    </message>
+    <message>
+        <source>a replication slot on {nodes} fell behind</source>
+        <translation>un slot de replicación se retrasó en {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} had invalid indexes</source>
+        <translation>había índices no válidos en {nodes}</translation>
+    </message>
+    <message>
+        <source>transaction ids on {nodes} approached wraparound</source>
+        <translation>los identificadores de transacción en {nodes} se acercaban al desbordamiento</translation>
+    </message>
+    <message>
+        <source>the status of {nodes} could not be read</source>
+        <translation>no se pudo leer el estado de {nodes}</translation>
+    </message>
+    <message>
+        <source>posts were lost between nodes</source>
+        <translation>se perdieron mensajes entre nodos</translation>
+    </message>
+    <message>
+        <source>posts were slow to reach other nodes</source>
+        <translation>los mensajes tardaban en llegar a otros nodos</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer</source>
+        <translation>el puerto de gossip de {nodes} no respondía</translation>
+    </message>
+    <message>
+        <source>other nodes suspected {nodes} of having failed</source>
+        <translation>otros nodos sospechaban de un fallo de {nodes}</translation>
+    </message>
+    <message>
+        <source>a background job failed</source>
+        <translation>falló un trabajo en segundo plano</translation>
+    </message>
+    <message>
+        <source>a background job was stuck</source>
+        <translation>se atascó un trabajo en segundo plano</translation>
+    </message>
+    <message>
+        <source>searches fell back to the database</source>
+        <translation>las búsquedas recurrieron a la base de datos</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} crashed or was killed</source>
+        <translation>
+            <numerusform>{nodes} se cayó o se forzó su cierre</numerusform>
+            <numerusform>{nodes} se cayeron o se forzó su cierre</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} failed to start</source>
+        <translation>falló el arranque de {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} kept restarting</source>
+        <translation>hubo reinicios continuos de {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} kept logging the same error</source>
+        <translation>el mismo error se repetía en el registro de {nodes}</translation>
+    </message>
+    <message>
+        <source>other nodes could not get the status of {nodes}</source>
+        <translation>otros nodos no podían obtener el estado de {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster had a member that is not in the cluster file</source>
+        <translation>el clúster tenía un miembro que no figura en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>the nodes did not form a cluster</source>
+        <translation>los nodos no formaban un clúster</translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers other checks ({answersOn})</source>
+        <translation>
+            <numerusform>aún responde a otras comprobaciones ({answersOn})</numerusform>
+            <numerusform>aún responden a otras comprobaciones ({answersOn})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+If the number rises, read the errors.</source>
+        <translation>Cuente los errores dos veces, con un minuto de diferencia.
+Si el número aumenta, léalos.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was starting</source>
+        <translation>
+            <numerusform>{nodes} estaba arrancando</numerusform>
+            <numerusform>{nodes} estaban arrancando</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was draining</source>
+        <translation>
+            <numerusform>{nodes} se estaba drenando</numerusform>
+            <numerusform>{nodes} se estaban drenando</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was in maintenance</source>
+        <translation>
+            <numerusform>{nodes} estaba en mantenimiento</numerusform>
+            <numerusform>{nodes} estaban en mantenimiento</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} refused WebSockets</source>
+        <translation>se rechazaron WebSockets en {nodes}</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not be read</source>
+        <translation>no se pudo consultar Kubernetes</translation>
+    </message>
+    <message>
+        <source>{nodes} failed in Kubernetes</source>
+        <translation>hubo un fallo de {nodes} en Kubernetes</translation>
+    </message>
+    <message>
+        <source>some pods were missing</source>
+        <translation>faltaban algunos pods</translation>
+    </message>
+    <message>
+        <source>a rollout was stuck</source>
+        <translation>se atascó un despliegue</translation>
+    </message>
+    <message>
+        <source>the proxy reaches no node (HTTP {status})</source>
+        <translation>el proxy no llega a ningún nodo (HTTP {status})</translation>
+    </message>
+    <message>
+        <source>the proxy itself answers with HTTP {status}</source>
+        <translation>el propio proxy responde con HTTP {status}</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}</source>
+        <translation>hubo un error HTTP {status} en {failed} de {connections} solicitudes por el proxy</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server outside this cluster (version {version})</source>
+        <translation>el proxy envía {strange} de {connections} conexiones a un servidor ajeno a este clúster (versión {version})</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server outside this cluster (version {version})</source>
+        <translation>el proxy dirige a un servidor ajeno a este clúster (versión {version})</translation>
+    </message>
+    <message>
+        <source>the proxy left out {nodes}</source>
+        <translation>el proxy omitía {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy was misconfigured</source>
+        <translation>el proxy estaba mal configurado</translation>
+    </message>
+    <message>
+        <source>the configuration</source>
+        <translation>la configuración</translation>
+    </message>
+    <message>
+        <source>the licence needed renewing</source>
+        <translation>había que renovar la licencia</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others.
+The same number in blocked_by in many rows: that session holds the lock; no rows: no lock is involved.</source>
+        <translation>Compruebe si una sesión bloquea a las demás.
+El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; sin filas: no es un bloqueo.</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} was slow</source>
+        <translation>el plugin {timerOf} iba lento</translation>
+    </message>
+    <message>
+        <source>{part} was slow</source>
+        <translation>{part} respondía con lentitud</translation>
+    </message>
+    <message>
+        <source>{part} failed</source>
+        <translation>{part} falló</translation>
+    </message>
+    <message>
+        <source>{why} (seen on {nodes})</source>
+        <translation>{why} (observado en {nodes})</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} had expired</source>
+        <translation>el certificado de {nodes} había caducado</translation>
+    </message>
+    <message>
+        <source>the upgrade to {version} was put on hold</source>
+        <translation>la actualización a {version} quedó en espera</translation>
+    </message>
+    <message>
+        <source>outage: {why}</source>
+        <translation>interrupción: {why}</translation>
+    </message>
+    <message>
+        <source>{clause} on {version}</source>
+        <translation>{clause} con la versión {version}</translation>
+    </message>
+    <message>
+        <source>{title} (made up)</source>
+        <translation>{title} (ficticio)</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from one hour.</source>
+        <translation>Alrededor del {share} por nodo (núcleos: {cores}), según una hora de datos.</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from the busiest of {hours} hours ({hour}).</source>
+        <translation>Alrededor del {share} por nodo (núcleos: {cores}), según la hora de más carga de un total de {hours} ({hour}).</translation>
+    </message>
+    <message>
+        <source>the name of {part} did not resolve</source>
+        <translation>{part} tenía un nombre que no se resolvía</translation>
+    </message>
+    <message>
+        <source>the name of {part} does not resolve</source>
+        <translation>{part} tiene un nombre que no se resuelve</translation>
+    </message>
+    <message>
+        <source>the nodes reject the certificate of {part}</source>
+        <translation>{part} tiene un certificado que los nodos rechazan</translation>
+    </message>
+    <message>
+        <source>the nodes rejected the certificate of {part}</source>
+        <translation>{part} tenía un certificado que los nodos rechazaban</translation>
+    </message>
+    <message>
+        <source>the server has no permission to read or write config.json</source>
+        <translation>el servidor no tiene permiso para leer o escribir config.json</translation>
+    </message>
+    <message>
+        <source>{part} could not be reached</source>
+        <translation>{part} no estaba accesible</translation>
+    </message>
+    <message>
+        <source>{part} could not save its data</source>
+        <translation>{part} no podía guardar sus datos</translation>
+    </message>
+    <message>
+        <source>{part} denied access</source>
+        <translation>{part} denegaba el acceso</translation>
+    </message>
+    <message>
+        <source>{part} did not answer</source>
+        <translation>{part} no respondía</translation>
+    </message>
+    <message>
+        <source>{part} did not have the bucket</source>
+        <translation>{part} no tenía el bucket</translation>
+    </message>
+    <message>
+        <source>{part} needed an encrypted connection</source>
+        <translation>{part} requería una conexión cifrada</translation>
+    </message>
+    <message>
+        <source>{part} refused connections</source>
+        <translation>{part} rechazaba las conexiones</translation>
+    </message>
+    <message>
+        <source>{part} refused the user or password</source>
+        <translation>{part} rechazaba el usuario o la contraseña</translation>
+    </message>
+    <message>
+        <source>{part} was a read-only replica</source>
+        <translation>{part} era una réplica de solo lectura</translation>
+    </message>
+    <message>
+        <source>{part} was full</source>
+        <translation>{part} no tenía espacio</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18908,10 +19198,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Progreso</translation>
     </message>
     <message>
-        <source>Cannot open the bundle</source>
-        <translation>No se puede abrir el paquete</translation>
-    </message>
-    <message>
         <source>Bundle</source>
         <translation>Paquete</translation>
     </message>
@@ -18981,10 +19267,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Opciones: %1</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Cerrar</translation>
-    </message>
-    <message>
         <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
         <translation>Estas líneas pueden contener un secreto que Rollcall no conoce. Revíselas antes de compartir el paquete:</translation>
     </message>
@@ -19037,17 +19319,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Read the logs</source>
         <translation>Leer los registros</translation>
-    </message>
-    <message>
-        <source>These files are not enough for a verdict.</source>
-        <translation>Estos archivos no bastan para un diagnóstico.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Findings: %n problem(s)</source>
-        <translation>
-            <numerusform>Hallazgos: %n problema</numerusform>
-            <numerusform>Hallazgos: %n problemas</numerusform>
-        </translation>
     </message>
     <message>
         <source>No lasting failure found in these files.</source>
@@ -19679,10 +19950,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>parte de %1, %2</translation>
     </message>
     <message>
-        <source>opened file</source>
-        <translation>archivo abierto</translation>
-    </message>
-    <message>
         <source>Help</source>
         <translation>Ayuda</translation>
     </message>
@@ -19876,6 +20143,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>No history is kept</source>
         <translation>No se guarda historial</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>Sin leer: %1</translation>
     </message>
 </context>
 <context>
@@ -20997,10 +21268,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Aún no ha terminado la primera comprobación de este clúster.</translation>
     </message>
     <message>
-        <source>Enter the wanted version, such as 10.12.0.</source>
-        <translation>Introduzca la versión de destino, por ejemplo 10.12.0.</translation>
-    </message>
-    <message>
         <source>The plan is refused for the reasons below.</source>
         <translation>El plan se rechaza por los motivos siguientes.</translation>
     </message>
@@ -21023,6 +21290,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Bring %1 to %2…</source>
         <translation>Llevar %1 a %2…</translation>
+    </message>
+    <message>
+        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <translation>Introduzca la versión de destino, con sus tres números.</translation>
     </message>
 </context>
 <context>
@@ -21678,6 +21949,18 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <source>impact unknown for %1</source>
         <translation>impacto desconocido durante %1</translation>
     </message>
+    <message>
+        <source>available · this month is made up</source>
+        <translation>disponible · este mes es ficticio</translation>
+    </message>
+    <message>
+        <source>No other node does the job of %1</source>
+        <translation>Ningún otro nodo cumple la función de %1</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>Vencido</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -22210,6 +22493,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Trends: open the chart&apos;s menu</source>
         <translation>Tendencias: todas las acciones de un gráfico</translation>
+    </message>
+    <message>
+        <source>Incidents: acknowledge</source>
+        <translation>Incidentes: reconocer</translation>
     </message>
 </context>
 <context>
@@ -23197,6 +23484,41 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     </message>
 </context>
 <context>
+    <name>rollcall::OpenedBundlePage</name>
+    <message>
+        <source>Ca&amp;ncel</source>
+        <translation>&amp;Cancelar</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progreso</translation>
+    </message>
+    <message>
+        <source>What the Board shows is not repeated here.</source>
+        <translation>Lo que muestra el Panel no se repite aquí.</translation>
+    </message>
+    <message>
+        <source>There is no Board, because this bundle has no usable recording of the cluster.</source>
+        <translation>No hay Panel porque este paquete no contiene ninguna grabación utilizable del clúster.</translation>
+    </message>
+    <message>
+        <source>The files add nothing to the Board.</source>
+        <translation>Los archivos no añaden nada al Panel.</translation>
+    </message>
+    <message>
+        <source>These files are not enough for a verdict.</source>
+        <translation>Estos archivos no bastan para un diagnóstico.</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Paquete</translation>
+    </message>
+    <message>
+        <source>findings, files, support packet</source>
+        <translation>hallazgos, archivos, paquete de soporte</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
@@ -23436,8 +23758,15 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Copiar comando</translation>
     </message>
     <message>
-        <source>Who sees whom</source>
-        <translation>Quién ve a quién</translation>
+        <source>More details</source>
+        <translation>Más detalles</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other check(s)</source>
+        <translation>
+            <numerusform>%n comprobación más</numerusform>
+            <numerusform>%n comprobaciones más</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23481,10 +23810,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <source>Opened file</source>
         <translation>Archivo abierto</translation>
     </message>
-    <message>
-        <source>%1 (file)</source>
-        <translation>%1 (archivo)</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -23515,6 +23840,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Until it has been read up to here, older findings such as leaks may be missing.</source>
         <translation>Hasta que se haya leído hasta aquí, pueden faltar hallazgos anteriores, como las fugas.</translation>
+    </message>
+    <message>
+        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <translation>El paquete se creó más tarde (%1). La página Paquete indica qué fallaba entonces.</translation>
     </message>
 </context>
 <context>
@@ -23905,6 +24234,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>%1 cannot be opened.</source>
         <translation>No se puede abrir %1.</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>No se puede abrir el paquete</translation>
     </message>
 </context>
 <context>
@@ -24551,10 +24884,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>A live cluster is critical: %1</source>
-        <translation>Un clúster vigilado está en estado crítico: %1</translation>
-    </message>
-    <message>
         <source>Add Your Cluster…</source>
         <translation>Añadir su clúster…</translation>
     </message>
@@ -24695,10 +25024,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Si ve</translation>
     </message>
     <message>
-        <source>It means</source>
-        <translation>Significa</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>Ejecutar</translation>
     </message>
@@ -24709,6 +25034,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Asking…</source>
         <translation>Consultando…</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Entonces</translation>
     </message>
 </context>
 <context>
@@ -24735,6 +25064,10 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>What to do</source>
         <translation>Qué hacer</translation>
+    </message>
+    <message>
+        <source>Also checked</source>
+        <translation>También comprobado</translation>
     </message>
 </context>
 <context>
@@ -24875,24 +25208,8 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>último minuto</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>Vista</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>Usuarios</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>Gráfico</translation>
-    </message>
-    <message>
         <source>The chart appears here once figures are stored.</source>
         <translation>El gráfico aparece aquí en cuanto hay medidas guardadas.</translation>
-    </message>
-    <message>
-        <source>What users do</source>
-        <translation>Qué hacen los usuarios</translation>
     </message>
 </context>
 <context>
@@ -25439,6 +25756,45 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Last hour</source>
         <translation>Última hora</translation>
+    </message>
+    <message>
+        <source>Measuring…</source>
+        <translation>Midiendo…</translation>
+    </message>
+    <message>
+        <source>No request of a user was seen lately</source>
+        <translation>Sin solicitudes recientes de usuarios</translation>
+    </message>
+    <message>
+        <source>Working: %1</source>
+        <translation>Funciona: %1</translation>
+    </message>
+    <message>
+        <source>Working: %1 · Not seen lately: %2</source>
+        <translation>Funciona: %1 · Sin actividad reciente: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersPanel</name>
+    <message>
+        <source>Users</source>
+        <translation>Usuarios</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>Tendencias</translation>
+    </message>
+    <message>
+        <source>Less</source>
+        <translation>Menos</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>Qué hacen los usuarios</translation>
     </message>
 </context>
 <context>

@@ -228,10 +228,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Impossible de démarrer le cluster intégré</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
-        <translation>Ceci est une démonstration. Le menu Pannes permet de provoquer une panne ou d’essayer un autre produit.</translation>
-    </message>
-    <message>
         <source>The built-in cluster is closed.</source>
         <translation>Le cluster intégré est fermé.</translation>
     </message>
@@ -276,16 +272,20 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Tous les nœuds</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Ceci est une démonstration. Provoquez une panne dans le menu Pannes, ou répétez une mise à niveau dans le Guide.</translation>
-    </message>
-    <message>
         <source>One Free Mattermost Server</source>
         <translation>Un serveur Mattermost gratuit</translation>
     </message>
     <message>
         <source>GitLab with Gitaly and Sidekiq</source>
         <translation>GitLab avec Gitaly et Sidekiq</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
+        <translation>Ceci est une démonstration à l’historique fictif. Le menu Pannes permet de provoquer une panne ou d’essayer un autre produit.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Ceci est une démonstration à l’historique fictif. Provoquez une panne dans le menu Pannes, ou répétez une mise à niveau dans le Guide.</translation>
     </message>
 </context>
 <context>
@@ -376,6 +376,29 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
             <numerusform>%n à examiner</numerusform>
             <numerusform>%n à examiner</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>BoardShape</name>
+    <message>
+        <source>Sees no other node</source>
+        <translation>Ne voit aucun autre nœud</translation>
+    </message>
+    <message>
+        <source>Seen by no node that it sees</source>
+        <translation>Voit des nœuds qui ne le voient pas</translation>
+    </message>
+    <message>
+        <source>Not all see each other</source>
+        <translation>Ne se voient pas tous</translation>
+    </message>
+    <message>
+        <source>See each other</source>
+        <translation>Se voient</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -3647,10 +3670,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Démarrer</translation>
     </message>
     <message>
-        <source>Restore</source>
-        <translation>Réintégrer</translation>
-    </message>
-    <message>
         <source>Soak</source>
         <translation>Observer</translation>
     </message>
@@ -3738,6 +3757,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Other hosts</source>
         <translation>Autres hôtes</translation>
     </message>
+    <message>
+        <source>Rejoin</source>
+        <translation>Réintégrer</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3809,6 +3832,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>no failed requests seen</source>
         <translation>aucune requête en échec observée</translation>
+    </message>
+    <message>
+        <source>Checking a possible problem.</source>
+        <translation>Vérification d’un problème possible.</translation>
     </message>
 </context>
 <context>
@@ -4280,6 +4307,17 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
             <numerusform>%n autres</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Goroutines of %1 are waiting here.</source>
+        <translation>Des goroutines de %1 attendent ici.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more service(s)</source>
+        <translation>
+            <numerusform>%n autre service</numerusform>
+            <numerusform>%n autres services</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ProblemSheet</name>
@@ -4318,10 +4356,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Show who sees whom</source>
         <translation>Afficher qui voit qui</translation>
-    </message>
-    <message>
-        <source>Each row shows whom that node sees.</source>
-        <translation>Chaque ligne indique qui ce nœud voit.</translation>
     </message>
     <message>
         <source>peer %1</source>
@@ -4372,10 +4406,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Modifié juste avant</translation>
     </message>
     <message>
-        <source>Also checked</source>
-        <translation>Également vérifié</translation>
-    </message>
-    <message>
         <source>The server says</source>
         <translation>Le serveur indique</translation>
     </message>
@@ -4402,6 +4432,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Restart…</source>
         <translation>Redémarrer…</translation>
+    </message>
+    <message>
+        <source>The cause is not certain</source>
+        <translation>La cause est incertaine</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>Ouvrir la page Accès</translation>
     </message>
 </context>
 <context>
@@ -5167,10 +5205,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>primary</source>
         <translation>primaire</translation>
-    </message>
-    <message>
-        <source>%1 % CPU</source>
-        <translation>%1&#xa0;% CPU</translation>
     </message>
     <message>
         <source>Answers in %1</source>
@@ -7203,13 +7237,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
             <numerusform>{nodes} exigent un second facteur, non configuré pour le compte du jeton</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} refuses these credentials a part of the answers</source>
-        <translation>
-            <numerusform>{nodes} refuse une partie des réponses à ces identifiants</numerusform>
-            <numerusform>{nodes} refusent une partie des réponses à ces identifiants</numerusform>
-        </translation>
-    </message>
     <message>
         <source>second factor missing</source>
         <translation>second facteur manquant</translation>
@@ -7283,13 +7310,6 @@ Absent&#xa0;: publiez-le.</translation>
             <numerusform>{nodes} redirigent {endpoints} vers {redirectTo}</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
-        <translation>
-            <numerusform>{nodes} répond à {endpoints} par une page web&#xa0;: une page de connexion ou un autre programme s’interpose peut-être</numerusform>
-            <numerusform>{nodes} répondent à {endpoints} par une page web&#xa0;: une page de connexion ou un autre programme s’interpose peut-être</numerusform>
-        </translation>
-    </message>
     <message>
         <source>unexpected answer from {nodes} to {endpoints}: {detail}</source>
         <translation>réponse inattendue à {endpoints} sur {nodes}&#xa0;: {detail}</translation>
@@ -7349,10 +7369,6 @@ Rapide&#xa0;: c’est le réseau qui est lent&#xa0;; lent là aussi&#xa0;: conti
         <translation>Si seul ce nœud est lent, vérifiez s’il est surchargé&#xa0;: une charge bien supérieure à son nombre de processeurs.</translation>
     </message>
     <message>
-        <source>the answer of {nodes} to {endpoints} cannot be read</source>
-        <translation>la réponse à {endpoints} est illisible sur {nodes}</translation>
-    </message>
-    <message>
         <source>unreadable answer</source>
         <translation>réponse illisible</translation>
     </message>
@@ -7367,13 +7383,6 @@ Rapide&#xa0;: c’est le réseau qui est lent&#xa0;; lent là aussi&#xa0;: conti
     <message>
         <source>unexpected answer</source>
         <translation>réponse inattendue</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} limits the rate of requests</source>
-        <translation>
-            <numerusform>{nodes} limite le débit des requêtes</numerusform>
-            <numerusform>{nodes} limitent le débit des requêtes</numerusform>
-        </translation>
     </message>
     <message>
         <source>rate limited</source>
@@ -7435,10 +7444,6 @@ Rapide&#xa0;: c’est le réseau qui est lent&#xa0;; lent là aussi&#xa0;: conti
             <numerusform>{nodes} présente un certificat émis pour {names}, et non pour {expected}</numerusform>
             <numerusform>{nodes} présentent un certificat émis pour {names}, et non pour {expected}</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>pinned is {oldPin}, now it is {newPin}</source>
-        <translation>la clé épinglée est {oldPin}, l’actuelle {newPin}</translation>
     </message>
     <message>
         <source>See why the renewal does not work.
@@ -8770,13 +8775,6 @@ Pour les distinguer, réglez ClusterSettings.OverrideHostname de chaque nœud su
         </translation>
     </message>
     <message numerus="yes">
-        <source>it still answers {answersOn}</source>
-        <translation>
-            <numerusform>il répond encore sur {answersOn}</numerusform>
-            <numerusform>ils répondent encore sur {answersOn}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes} démarre</numerusform>
@@ -8897,12 +8895,6 @@ See which control plane it reads them from, and whether it reaches it. Without i
 Vérifiez sur quel Control Plane il les lit et s’il y accède. Sans lui, aucune ne sera chargée.</translation>
     </message>
     <message>
-        <source>Count the errors twice, a minute apart.
-The number rises: read them.</source>
-        <translation>Comptez les erreurs deux fois, à une minute d’intervalle.
-Leur nombre augmente&#xa0;: lisez-les.</translation>
-    </message>
-    <message>
         <source>See for how long the machine&apos;s processes have run.
 Under five minutes: wait; longer: read the journal.</source>
         <translation>Vérifiez depuis quand tournent les processus de la machine.
@@ -9001,14 +8993,6 @@ true&#xa0;: il manque de mémoire&#xa0;; false et un nombre autre que 0&#xa0;: i
     <message>
         <source>{part} of the requests fail</source>
         <translation>{part} des requêtes échouent</translation>
-    </message>
-    <message>
-        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
-        <translation>le proxy envoie des connexions ({strange} sur {connections}) à un serveur en {version} étranger à ce cluster</translation>
-    </message>
-    <message>
-        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
-        <translation>le proxy mène à un serveur en {version} étranger à ce cluster</translation>
     </message>
     <message>
         <source>the proxy sends nothing to {nodes}</source>
@@ -9142,10 +9126,6 @@ Pas d’Upgrade $http_upgrade&#xa0;: ajoutez-le au bloc location finissant par w
     <message>
         <source>the member list</source>
         <translation>la liste des membres</translation>
-    </message>
-    <message>
-        <source>which settings differ</source>
-        <translation>quels paramètres diffèrent</translation>
     </message>
     <message>
         <source>the client configuration</source>
@@ -9298,12 +9278,6 @@ Un 200 rapide&#xa0;: le réseau ou un pare-feu est en cause&#xa0;; même problè
 No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
         <translation>Vérifiez comment chaque nœud s’annonce&#xa0;; un nœud vivant a été vu il y a moins de deux minutes.
 Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilise une autre base&#xa0;; une adresse injoignable pour les autres&#xa0;: définissez OverrideHostname ou AdvertiseAddress.</translation>
-    </message>
-    <message>
-        <source>See whether one session blocks the others: many rows have its number in blocked_by.
-No rows: no lock is involved.</source>
-        <translation>Vérifiez si une session bloque les autres&#xa0;: son numéro figure alors dans blocked_by sur de nombreuses lignes.
-Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>See whether the connections are used up, and by whom: their sum is near max.</source>
@@ -9651,10 +9625,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     <message>
         <source>all fell silent, so either the cluster or this computer&apos;s connection to it has failed</source>
         <translation>plus aucun ne répond, la panne vient donc du cluster ou de sa liaison avec cet ordinateur</translation>
-    </message>
-    <message>
-        <source>no node is left to serve</source>
-        <translation>plus aucun nœud n’assure le service</translation>
     </message>
     <message numerus="yes">
         <source>{count} more is critical</source>
@@ -11592,10 +11562,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>le serveur n&apos;a pas pu collecter tout le paquet : {1}</translation>
     </message>
     <message>
-        <source>the server may not read or write config.json</source>
-        <translation>le serveur n&apos;a pas le droit de lire ou d&apos;écrire config.json</translation>
-    </message>
-    <message>
         <source>the system of {nodes} is {1}</source>
         <translation>le système de {nodes} est {1}</translation>
     </message>
@@ -12872,13 +12838,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
             <numerusform>{nodes} ont planté</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} ended without shutting down, as if killed</source>
-        <translation>
-            <numerusform>{nodes} s’est arrêté brutalement, comme s’il avait été tué</numerusform>
-            <numerusform>{nodes} se sont arrêtés brutalement, comme s’ils avaient été tués</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{nodes} started again and again</source>
         <translation>{nodes} a redémarré à répétition</translation>
@@ -13318,10 +13277,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>The impact on users is unknown: nothing is being checked.</source>
         <translation>L’impact sur les utilisateurs est inconnu : aucune vérification n’est en cours.</translation>
-    </message>
-    <message>
-        <source>Nobody is served: no node is running.</source>
-        <translation>Le service est interrompu pour tous : aucun nœud ne tourne.</translation>
     </message>
     <message>
         <source>{share} of test requests to the users&apos; address fail.</source>
@@ -14162,14 +14117,6 @@ Des erreurs et aucun tableau&#xa0;: réparez le magasin, car sans lui Patroni r�
         <translation>{node} est coupé de {others}&#xa0;: il ne voit personne, personne ne le voit{cut}, il s’élit leader et exécute les tâches planifiées en double</translation>
     </message>
     <message>
-        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
-        <translation>le proxy répond HTTP {status}{cut}, et cette réponse ne vient d’aucun nœud</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
-        <translation>des requêtes via le proxy ({failed} sur {connections}) ont échoué avec HTTP {status}{cut}, et cette réponse ne vient d’aucun nœud</translation>
-    </message>
-    <message>
         <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
         <translation>les WebSockets des navigateurs sont refusés{cut}, car leur origine {origin} n’est pas la SiteURL {siteUrl} des serveurs</translation>
     </message>
@@ -14712,14 +14659,6 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
         <translation>{part} ne contient pas le bucket</translation>
     </message>
     <message>
-        <source>{part} has a certificate that the nodes do not accept</source>
-        <translation>{part} a un certificat que les nœuds refusent</translation>
-    </message>
-    <message>
-        <source>{part} has a name that does not resolve</source>
-        <translation>{part} a un nom impossible à résoudre</translation>
-    </message>
-    <message>
         <source>{part} is full</source>
         <translation>{part} n’a plus d’espace</translation>
     </message>
@@ -14830,14 +14769,6 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
     <message>
         <source>{failed} of the last {attempts} attempts failed</source>
         <translation>{failed} des {attempts} dernières tentatives ont échoué</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average, instead of {usualMs}</source>
-        <translation>cela prend {ms} en moyenne, au lieu de {usualMs}</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average</source>
-        <translation>cela prend {ms} en moyenne</translation>
     </message>
     <message>
         <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
@@ -16013,22 +15944,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>un contrôle de santé en échec sur {nodes}</translation>
     </message>
     <message>
-        <source>repeated restarts of {nodes}</source>
-        <translation>des redémarrages répétés de {nodes}</translation>
-    </message>
-    <message>
-        <source>a crash of {nodes}</source>
-        <translation>un plantage de {nodes}</translation>
-    </message>
-    <message>
-        <source>a failed start of {nodes}</source>
-        <translation>un échec du démarrage de {nodes}</translation>
-    </message>
-    <message>
-        <source>lack of memory on {nodes}</source>
-        <translation>un manque de mémoire sur {nodes}</translation>
-    </message>
-    <message>
         <source>a full disk on {nodes}</source>
         <translation>un disque plein sur {nodes}</translation>
     </message>
@@ -16049,20 +15964,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>les nœuds avaient des paramètres différents</translation>
     </message>
     <message>
-        <source>the guide held a change that made things worse</source>
-        <translation>le guide a suspendu un changement qui dégradait le service</translation>
-    </message>
-    <message>
-        <source>a wrong clock on {nodes}</source>
-        <translation>une horloge déréglée sur {nodes}</translation>
-    </message>
-    <message>
         <source>errors at the proxy</source>
         <translation>des erreurs au niveau du proxy</translation>
-    </message>
-    <message>
-        <source>WebSockets were refused by {nodes}</source>
-        <translation>les WebSockets ont été refusés par {nodes}</translation>
     </message>
     <message>
         <source>slow answers from {nodes}</source>
@@ -16085,28 +15988,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>un verrou sur {nodes}</translation>
     </message>
     <message>
-        <source>the database took no writes</source>
-        <translation>la base de données refusait les écritures</translation>
-    </message>
-    <message>
         <source>replication to {nodes} fell behind</source>
         <translation>la réplication vers {nodes} a pris du retard</translation>
-    </message>
-    <message>
-        <source>a shortage of database connections</source>
-        <translation>un manque de connexions à la base de données</translation>
-    </message>
-    <message>
-        <source>a fault in “{part}”</source>
-        <translation>une panne de «&#xa0;{part}&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported</source>
-        <translation>«&#xa0;{reason}&#xa0;» a été signalé</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported for {nodes}</source>
-        <translation>«&#xa0;{reason}&#xa0;» a été signalé pour {nodes}</translation>
     </message>
     <message>
         <source>requests were slow</source>
@@ -16206,10 +16089,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Too little load has been recorded so far.</source>
         <translation>La charge n’a pas encore été enregistrée assez longtemps.</translation>
-    </message>
-    <message>
-        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
-        <translation>Environ {share} par nœud (cœurs&#xa0;: {cores}), d’après la charge du {hour}. Heures avec données&#xa0;: {hours}.</translation>
     </message>
     <message>
         <source>The others lack the CPU for your busiest hour</source>
@@ -16409,14 +16288,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>les utilisateurs ne pouvaient pas lire les messages</translation>
     </message>
     <message>
-        <source>a fault of the database</source>
-        <translation>une panne de la base de données</translation>
-    </message>
-    <message>
-        <source>a fault of the file store</source>
-        <translation>une panne du stockage de fichiers</translation>
-    </message>
-    <message>
         <source>not counting {nodes}, {clause}</source>
         <translation>sans compter {nodes}, {clause}</translation>
     </message>
@@ -16541,10 +16412,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Le service est interrompu : aucun nœud ne peut écrire dans la base de données.</translation>
     </message>
     <message>
-        <source>Nobody is served: no node answers.</source>
-        <translation>Le service est interrompu pour tous : aucun nœud ne répond.</translation>
-    </message>
-    <message>
         <source>Users cannot connect: the certificate of their address has expired.</source>
         <translation>Les utilisateurs ne peuvent pas se connecter : le certificat de l’adresse publique a expiré.</translation>
     </message>
@@ -16555,10 +16422,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Users are affected, but nothing shows that this problem is why.</source>
         <translation>Des utilisateurs sont touchés, mais rien n’indique que ce problème en soit la cause.</translation>
-    </message>
-    <message>
-        <source>wrong answers from {nodes}</source>
-        <translation>des réponses incorrectes de {nodes}</translation>
     </message>
     <message>
         <source>this computer cannot reach {nodes}, while the public address answers</source>
@@ -16579,10 +16442,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>No longer checked, so this may not be over</source>
         <translation>N’est plus vérifié et persiste peut-être</translation>
-    </message>
-    <message>
-        <source>an expired certificate on {nodes}</source>
-        <translation>un certificat expiré sur {nodes}</translation>
     </message>
     <message>
         <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
@@ -18230,6 +18089,437 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <source>Will every backup connect directly to PostgreSQL?</source>
         <translation>Chaque sauvegarde se connectera-t-elle directement à PostgreSQL&#xa0;?</translation>
     </message>
+    <message>
+        <source>{nodes} is down: it crashed or was killed</source>
+        <translation>{nodes} est en panne&#xa0;: il a planté ou a été tué</translation>
+    </message>
+    <message>
+        <source>The service</source>
+        <translation>Le service</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node is running.</source>
+        <translation>{product} est en panne&#xa0;: aucun nœud ne tourne.</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node answers.</source>
+        <translation>{product} est en panne&#xa0;: aucun nœud ne répond.</translation>
+    </message>
+    <message>
+        <source>no node can serve users</source>
+        <translation>aucun nœud ne peut servir les utilisateurs</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average, instead of {usualMs}</source>
+        <translation>une requête prend {ms} en moyenne, au lieu de {usualMs}</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average</source>
+        <translation>une requête prend {ms} en moyenne</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses some requests: the credentials lack a permission</source>
+        <translation>
+            <numerusform>{nodes} refuse certaines requêtes&#xa0;: il manque une permission aux identifiants</numerusform>
+            <numerusform>{nodes} refusent certaines requêtes&#xa0;: il manque une permission aux identifiants</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} rejected the credentials</source>
+        <translation>les identifiants ont été refusés par {nodes}</translation>
+    </message>
+    <message>
+        <source>the credentials lacked a permission on {nodes}</source>
+        <translation>il manquait une permission aux identifiants sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} refused monitoring requests</source>
+        <translation>les requêtes de supervision ont été refusées par {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with a web page{cut} to {endpoints}: a login page or another program may be in the way</source>
+        <translation>
+            <numerusform>{nodes} répond par une page web{cut} à {endpoints}&#xa0;: une page de connexion ou un autre programme s’interpose peut-être</numerusform>
+            <numerusform>{nodes} répondent par une page web{cut} à {endpoints}&#xa0;: une page de connexion ou un autre programme s’interpose peut-être</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is rate-limiting requests</source>
+        <translation>
+            <numerusform>{nodes} limite le débit des requêtes</numerusform>
+            <numerusform>{nodes} limitent le débit des requêtes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends unreadable answers{cut} to {endpoints}</source>
+        <translation>
+            <numerusform>{nodes} renvoie des réponses illisibles{cut} à {endpoints}</numerusform>
+            <numerusform>{nodes} renvoient des réponses illisibles{cut} à {endpoints}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answers from {nodes}</source>
+        <translation>des réponses inattendues de {nodes}</translation>
+    </message>
+    <message>
+        <source>answers from {nodes} were too large</source>
+        <translation>les réponses de {nodes} étaient trop volumineuses</translation>
+    </message>
+    <message>
+        <source>requests to {nodes} hit a rate limit</source>
+        <translation>les requêtes vers {nodes} ont atteint une limite de débit</translation>
+    </message>
+    <message>
+        <source>the pin is {oldPin}, but the key is now {newPin}</source>
+        <translation>la clé épinglée est {oldPin}, mais la clé actuelle est {newPin}</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was about to expire</source>
+        <translation>le certificat de {nodes} allait expirer</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was not trusted</source>
+        <translation>le certificat de {nodes} n’était pas approuvé</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was for another name</source>
+        <translation>le certificat de {nodes} était émis pour un autre nom</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} did not match its pin</source>
+        <translation>la clé publique de {nodes} n’était pas la clé épinglée</translation>
+    </message>
+    <message>
+        <source>a component failed on {nodes} ({component})</source>
+        <translation>un composant est tombé en panne sur {nodes} ({component})</translation>
+    </message>
+    <message>
+        <source>this workstation had no network</source>
+        <translation>ce poste n’avait pas de réseau</translation>
+    </message>
+    <message>
+        <source>this computer could not reach the cluster</source>
+        <translation>ce poste ne pouvait pas joindre le cluster</translation>
+    </message>
+    <message>
+        <source>a secret could not be read</source>
+        <translation>un secret n’a pas pu être lu</translation>
+    </message>
+    <message>
+        <source>some checks were waiting for your agreement</source>
+        <translation>des vérifications attendaient votre accord</translation>
+    </message>
+    <message>
+        <source>the nodes have different {setting}: {values}</source>
+        <translation>les nœuds diffèrent sur {setting}&#xa0;: {values}</translation>
+    </message>
+    <message>
+        <source>the nodes had different database schemas</source>
+        <translation>les nœuds avaient des schémas de base de données différents</translation>
+    </message>
+    <message>
+        <source>the nodes had different plugins</source>
+        <translation>les nœuds avaient des plugins différents</translation>
+    </message>
+    <message>
+        <source>a configuration change was put on hold</source>
+        <translation>un changement de configuration a été suspendu</translation>
+    </message>
+    <message>
+        <source>the clock was wrong on {nodes}</source>
+        <translation>l’horloge était déréglée sur {nodes}</translation>
+    </message>
+    <message>
+        <source>session {pid} is blocking other statements on {nodes}</source>
+        <translation>la session {pid} bloque d’autres requêtes sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the database accepted no writes</source>
+        <translation>la base de données refusait les écritures</translation>
+    </message>
+    <message>
+        <source>the database had more than one primary</source>
+        <translation>la base de données avait plusieurs primaires</translation>
+    </message>
+    <message>
+        <source>database connections ran out</source>
+        <translation>les connexions à la base de données étaient épuisées</translation>
+    </message>
+    <message>
+        <source>a replication slot on {nodes} fell behind</source>
+        <translation>un slot de réplication a pris du retard sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} had invalid indexes</source>
+        <translation>des index étaient invalides sur {nodes}</translation>
+    </message>
+    <message>
+        <source>transaction ids on {nodes} approached wraparound</source>
+        <translation>les identifiants de transaction sur {nodes} approchaient du rebouclage</translation>
+    </message>
+    <message>
+        <source>the status of {nodes} could not be read</source>
+        <translation>l’état de {nodes} n’a pas pu être lu</translation>
+    </message>
+    <message>
+        <source>posts were lost between nodes</source>
+        <translation>des messages se sont perdus entre les nœuds</translation>
+    </message>
+    <message>
+        <source>posts were slow to reach other nodes</source>
+        <translation>les messages tardaient à atteindre les autres nœuds</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer</source>
+        <translation>le port gossip de {nodes} ne répondait pas</translation>
+    </message>
+    <message>
+        <source>other nodes suspected {nodes} of having failed</source>
+        <translation>d’autres nœuds suspectaient une panne de {nodes}</translation>
+    </message>
+    <message>
+        <source>a background job failed</source>
+        <translation>une tâche de fond a échoué</translation>
+    </message>
+    <message>
+        <source>a background job was stuck</source>
+        <translation>une tâche de fond était bloquée</translation>
+    </message>
+    <message>
+        <source>searches fell back to the database</source>
+        <translation>les recherches se sont rabattues sur la base de données</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} crashed or was killed</source>
+        <translation>
+            <numerusform>{nodes} a planté ou a été tué</numerusform>
+            <numerusform>{nodes} ont planté ou ont été tués</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} failed to start</source>
+        <translation>le démarrage de {nodes} a échoué</translation>
+    </message>
+    <message>
+        <source>{nodes} kept restarting</source>
+        <translation>les redémarrages de {nodes} se sont enchaînés</translation>
+    </message>
+    <message>
+        <source>{nodes} kept logging the same error</source>
+        <translation>la même erreur se répétait dans le journal de {nodes}</translation>
+    </message>
+    <message>
+        <source>other nodes could not get the status of {nodes}</source>
+        <translation>d’autres nœuds n’obtenaient pas l’état de {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster had a member that is not in the cluster file</source>
+        <translation>le cluster avait un membre absent du fichier de cluster</translation>
+    </message>
+    <message>
+        <source>the nodes did not form a cluster</source>
+        <translation>les nœuds ne formaient pas un cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers other checks ({answersOn})</source>
+        <translation>
+            <numerusform>il répond encore à d’autres vérifications ({answersOn})</numerusform>
+            <numerusform>ils répondent encore à d’autres vérifications ({answersOn})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+If the number rises, read the errors.</source>
+        <translation>Comptez les erreurs deux fois, à une minute d’intervalle.
+Si leur nombre augmente, lisez-les.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was starting</source>
+        <translation>
+            <numerusform>{nodes} démarrait</numerusform>
+            <numerusform>{nodes} démarraient</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was draining</source>
+        <translation>
+            <numerusform>{nodes} était en cours de drainage</numerusform>
+            <numerusform>{nodes} étaient en cours de drainage</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was in maintenance</source>
+        <translation>
+            <numerusform>{nodes} était en maintenance</numerusform>
+            <numerusform>{nodes} étaient en maintenance</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} refused WebSockets</source>
+        <translation>les WebSockets ont été refusés par {nodes}</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not be read</source>
+        <translation>Kubernetes n’a pas pu être interrogé</translation>
+    </message>
+    <message>
+        <source>{nodes} failed in Kubernetes</source>
+        <translation>Kubernetes a signalé un échec de {nodes}</translation>
+    </message>
+    <message>
+        <source>some pods were missing</source>
+        <translation>il manquait des pods</translation>
+    </message>
+    <message>
+        <source>a rollout was stuck</source>
+        <translation>un déploiement était bloqué</translation>
+    </message>
+    <message>
+        <source>the proxy reaches no node (HTTP {status})</source>
+        <translation>le proxy ne joint aucun nœud (HTTP {status})</translation>
+    </message>
+    <message>
+        <source>the proxy itself answers with HTTP {status}</source>
+        <translation>le proxy lui-même répond HTTP {status}</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}</source>
+        <translation>des requêtes via le proxy ({failed} sur {connections}) ont échoué avec HTTP {status}</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server outside this cluster (version {version})</source>
+        <translation>le proxy envoie des connexions ({strange} sur {connections}) à un serveur étranger à ce cluster (version {version})</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server outside this cluster (version {version})</source>
+        <translation>le proxy mène à un serveur étranger à ce cluster (version {version})</translation>
+    </message>
+    <message>
+        <source>the proxy left out {nodes}</source>
+        <translation>le proxy ignorait {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy was misconfigured</source>
+        <translation>le proxy était mal configuré</translation>
+    </message>
+    <message>
+        <source>the configuration</source>
+        <translation>la configuration</translation>
+    </message>
+    <message>
+        <source>the licence needed renewing</source>
+        <translation>la licence était à renouveler</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others.
+The same number in blocked_by in many rows: that session holds the lock; no rows: no lock is involved.</source>
+        <translation>Vérifiez si une session bloque les autres.
+Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session détient le verrou&#xa0;; aucune ligne&#xa0;: aucun verrou n’est en cause.</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} was slow</source>
+        <translation>le plugin {timerOf} était lent</translation>
+    </message>
+    <message>
+        <source>{part} was slow</source>
+        <translation>{part} répondait lentement</translation>
+    </message>
+    <message>
+        <source>{part} failed</source>
+        <translation>{part} a connu une panne</translation>
+    </message>
+    <message>
+        <source>{why} (seen on {nodes})</source>
+        <translation>{why} (constaté sur {nodes})</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} had expired</source>
+        <translation>le certificat de {nodes} avait expiré</translation>
+    </message>
+    <message>
+        <source>the upgrade to {version} was put on hold</source>
+        <translation>la mise à niveau vers {version} a été suspendue</translation>
+    </message>
+    <message>
+        <source>outage: {why}</source>
+        <translation>panne&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>{clause} on {version}</source>
+        <translation>{clause} en version {version}</translation>
+    </message>
+    <message>
+        <source>{title} (made up)</source>
+        <translation>{title} (fictif)</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from one hour.</source>
+        <translation>Environ {share} par nœud (cœurs&#xa0;: {cores}), d’après une heure de données.</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from the busiest of {hours} hours ({hour}).</source>
+        <translation>Environ {share} par nœud (cœurs&#xa0;: {cores}), d’après l’heure la plus chargée sur {hours} ({hour}).</translation>
+    </message>
+    <message>
+        <source>the name of {part} did not resolve</source>
+        <translation>{part} avait un nom impossible à résoudre</translation>
+    </message>
+    <message>
+        <source>the name of {part} does not resolve</source>
+        <translation>{part} a un nom impossible à résoudre</translation>
+    </message>
+    <message>
+        <source>the nodes reject the certificate of {part}</source>
+        <translation>{part} a un certificat que les nœuds refusent</translation>
+    </message>
+    <message>
+        <source>the nodes rejected the certificate of {part}</source>
+        <translation>{part} avait un certificat que les nœuds refusaient</translation>
+    </message>
+    <message>
+        <source>the server has no permission to read or write config.json</source>
+        <translation>le serveur n’a pas le droit de lire ou d’écrire config.json</translation>
+    </message>
+    <message>
+        <source>{part} could not be reached</source>
+        <translation>{part} était injoignable</translation>
+    </message>
+    <message>
+        <source>{part} could not save its data</source>
+        <translation>{part} ne pouvait pas enregistrer ses données</translation>
+    </message>
+    <message>
+        <source>{part} denied access</source>
+        <translation>{part} refusait l’accès</translation>
+    </message>
+    <message>
+        <source>{part} did not answer</source>
+        <translation>{part} ne répondait pas</translation>
+    </message>
+    <message>
+        <source>{part} did not have the bucket</source>
+        <translation>{part} ne contenait pas le bucket</translation>
+    </message>
+    <message>
+        <source>{part} needed an encrypted connection</source>
+        <translation>{part} exigeait une connexion chiffrée</translation>
+    </message>
+    <message>
+        <source>{part} refused connections</source>
+        <translation>{part} refusait les connexions</translation>
+    </message>
+    <message>
+        <source>{part} refused the user or password</source>
+        <translation>{part} refusait l’utilisateur ou le mot de passe</translation>
+    </message>
+    <message>
+        <source>{part} was a read-only replica</source>
+        <translation>{part} était un réplica en lecture seule</translation>
+    </message>
+    <message>
+        <source>{part} was full</source>
+        <translation>{part} n’avait plus d’espace</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18908,10 +19198,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Progression</translation>
     </message>
     <message>
-        <source>Cannot open the bundle</source>
-        <translation>Impossible d’ouvrir le diagnostic</translation>
-    </message>
-    <message>
         <source>Bundle</source>
         <translation>Diagnostic</translation>
     </message>
@@ -18981,10 +19267,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Options : %1</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Fermer</translation>
-    </message>
-    <message>
         <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
         <translation>Ces lignes contiennent peut-être un secret inconnu de Rollcall. Relisez-les avant de transmettre l’archive&#xa0;:</translation>
     </message>
@@ -19037,17 +19319,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Read the logs</source>
         <translation>Lire les journaux</translation>
-    </message>
-    <message>
-        <source>These files are not enough for a verdict.</source>
-        <translation>Ces fichiers ne suffisent pas pour conclure.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Findings: %n problem(s)</source>
-        <translation>
-            <numerusform>Constats&#xa0;: %n problème</numerusform>
-            <numerusform>Constats&#xa0;: %n problèmes</numerusform>
-        </translation>
     </message>
     <message>
         <source>No lasting failure found in these files.</source>
@@ -19679,10 +19950,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>élément de %1, %2</translation>
     </message>
     <message>
-        <source>opened file</source>
-        <translation>fichier ouvert</translation>
-    </message>
-    <message>
         <source>Help</source>
         <translation>Aide</translation>
     </message>
@@ -19876,6 +20143,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>No history is kept</source>
         <translation>Aucun historique conservé</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>Non lu : %1</translation>
     </message>
 </context>
 <context>
@@ -20997,10 +21268,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Le premier contrôle de ce cluster n’est pas encore terminé.</translation>
     </message>
     <message>
-        <source>Enter the wanted version, such as 10.12.0.</source>
-        <translation>Saisissez la version cible, par exemple 10.12.0.</translation>
-    </message>
-    <message>
         <source>The plan is refused for the reasons below.</source>
         <translation>Le plan est refusé pour les motifs ci-dessous.</translation>
     </message>
@@ -21023,6 +21290,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Bring %1 to %2…</source>
         <translation>Passer %1 à %2…</translation>
+    </message>
+    <message>
+        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <translation>Saisissez la version cible, avec ses trois nombres.</translation>
     </message>
 </context>
 <context>
@@ -21678,6 +21949,18 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <source>impact unknown for %1</source>
         <translation>impact inconnu pendant %1</translation>
     </message>
+    <message>
+        <source>available · this month is made up</source>
+        <translation>disponible · ce mois est fictif</translation>
+    </message>
+    <message>
+        <source>No other node does the job of %1</source>
+        <translation>Aucun autre nœud n’assure le rôle de %1</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>En retard</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -22210,6 +22493,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Trends: open the chart&apos;s menu</source>
         <translation>Tendances&#xa0;: toutes les actions d’un graphique</translation>
+    </message>
+    <message>
+        <source>Incidents: acknowledge</source>
+        <translation>Incidents&#xa0;: acquitter</translation>
     </message>
 </context>
 <context>
@@ -23197,6 +23484,41 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     </message>
 </context>
 <context>
+    <name>rollcall::OpenedBundlePage</name>
+    <message>
+        <source>Ca&amp;ncel</source>
+        <translation>Ann&amp;uler</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progression</translation>
+    </message>
+    <message>
+        <source>What the Board shows is not repeated here.</source>
+        <translation>Ce que montre le tableau de bord n’est pas répété ici.</translation>
+    </message>
+    <message>
+        <source>There is no Board, because this bundle has no usable recording of the cluster.</source>
+        <translation>Il n’y a pas de tableau de bord, car ce diagnostic ne contient aucun enregistrement exploitable du cluster.</translation>
+    </message>
+    <message>
+        <source>The files add nothing to the Board.</source>
+        <translation>Les fichiers n’ajoutent rien au tableau de bord.</translation>
+    </message>
+    <message>
+        <source>These files are not enough for a verdict.</source>
+        <translation>Ces fichiers ne suffisent pas pour conclure.</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Diagnostic</translation>
+    </message>
+    <message>
+        <source>findings, files, support packet</source>
+        <translation>constats, fichiers, paquet de support</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
@@ -23436,8 +23758,15 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Copier la commande</translation>
     </message>
     <message>
-        <source>Who sees whom</source>
-        <translation>Qui voit qui</translation>
+        <source>More details</source>
+        <translation>Plus de détails</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other check(s)</source>
+        <translation>
+            <numerusform>%n autre vérification</numerusform>
+            <numerusform>%n autres vérifications</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23481,10 +23810,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <source>Opened file</source>
         <translation>Fichier ouvert</translation>
     </message>
-    <message>
-        <source>%1 (file)</source>
-        <translation>%1 (fichier)</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -23515,6 +23840,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Until it has been read up to here, older findings such as leaks may be missing.</source>
         <translation>Tant qu’il n’a pas été lu jusqu’ici, des constats plus anciens, comme les fuites, peuvent manquer.</translation>
+    </message>
+    <message>
+        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <translation>Le diagnostic a été créé plus tard (%1). La page Diagnostic indique ce qui n’allait pas à ce moment-là.</translation>
     </message>
 </context>
 <context>
@@ -23905,6 +24234,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>%1 cannot be opened.</source>
         <translation>Impossible d’ouvrir %1.</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>Impossible d’ouvrir le diagnostic</translation>
     </message>
 </context>
 <context>
@@ -24551,10 +24884,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>%1 : %2</translation>
     </message>
     <message>
-        <source>A live cluster is critical: %1</source>
-        <translation>Un cluster surveillé est critique&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Add Your Cluster…</source>
         <translation>Votre cluster…</translation>
     </message>
@@ -24695,10 +25024,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Si vous voyez</translation>
     </message>
     <message>
-        <source>It means</source>
-        <translation>Cela signifie</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>Exécuter</translation>
     </message>
@@ -24709,6 +25034,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Asking…</source>
         <translation>Interrogation…</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Alors</translation>
     </message>
 </context>
 <context>
@@ -24735,6 +25064,10 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>What to do</source>
         <translation>Que faire</translation>
+    </message>
+    <message>
+        <source>Also checked</source>
+        <translation>Également vérifié</translation>
     </message>
 </context>
 <context>
@@ -24875,24 +25208,8 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>dernière minute</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>Vue</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>Utilisateurs</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>Graphique</translation>
-    </message>
-    <message>
         <source>The chart appears here once figures are stored.</source>
         <translation>Le graphique apparaît ici dès que des mesures sont enregistrées.</translation>
-    </message>
-    <message>
-        <source>What users do</source>
-        <translation>Ce que font les utilisateurs</translation>
     </message>
 </context>
 <context>
@@ -25439,6 +25756,45 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Last hour</source>
         <translation>Dernière heure</translation>
+    </message>
+    <message>
+        <source>Measuring…</source>
+        <translation>Mesure en cours…</translation>
+    </message>
+    <message>
+        <source>No request of a user was seen lately</source>
+        <translation>Aucune requête d’utilisateur vue récemment</translation>
+    </message>
+    <message>
+        <source>Working: %1</source>
+        <translation>Fonctionne&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Working: %1 · Not seen lately: %2</source>
+        <translation>Fonctionne&#xa0;: %1 · Pas vu récemment&#xa0;: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersPanel</name>
+    <message>
+        <source>Users</source>
+        <translation>Utilisateurs</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>Tendances</translation>
+    </message>
+    <message>
+        <source>Less</source>
+        <translation>Moins</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>Ce que font les utilisateurs</translation>
     </message>
 </context>
 <context>

@@ -228,10 +228,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>内蔵クラスターを起動できません</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
-        <translation>これはデモです。「障害」メニューで障害を起こしたり、別の製品を試したりできます。</translation>
-    </message>
-    <message>
         <source>The built-in cluster is closed.</source>
         <translation>内蔵クラスターは閉じています。</translation>
     </message>
@@ -276,16 +272,20 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>すべてのノード</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>これはデモです。「障害」メニューで何かを壊したり、ガイドでアップグレードを練習したりできます。</translation>
-    </message>
-    <message>
         <source>One Free Mattermost Server</source>
         <translation>無償版Mattermostサーバー1台</translation>
     </message>
     <message>
         <source>GitLab with Gitaly and Sidekiq</source>
         <translation>GitalyとSidekiqを含むGitLab</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
+        <translation>これは架空の履歴を使ったデモです。「障害」メニューで障害を起こしたり、別の製品を試したりできます。</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>これは架空の履歴を使ったデモです。「障害」メニューで障害を起こしたり、ガイドでアップグレードを練習したりできます。</translation>
     </message>
 </context>
 <context>
@@ -372,6 +372,29 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>
             <numerusform>要確認 %n 件</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>BoardShape</name>
+    <message>
+        <source>Sees no other node</source>
+        <translation>他のノードを認識せず</translation>
+    </message>
+    <message>
+        <source>Seen by no node that it sees</source>
+        <translation>相手からは認識されず</translation>
+    </message>
+    <message>
+        <source>Not all see each other</source>
+        <translation>一部が互いを認識せず</translation>
+    </message>
+    <message>
+        <source>See each other</source>
+        <translation>互いを認識</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -3640,10 +3663,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>開始</translation>
     </message>
     <message>
-        <source>Restore</source>
-        <translation>復帰</translation>
-    </message>
-    <message>
         <source>Soak</source>
         <translation>経過観察</translation>
     </message>
@@ -3731,6 +3750,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Other hosts</source>
         <translation>ほかのホスト</translation>
     </message>
+    <message>
+        <source>Rejoin</source>
+        <translation>復帰</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3799,6 +3822,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>no failed requests seen</source>
         <translation>失敗したリクエストは見られません</translation>
+    </message>
+    <message>
+        <source>Checking a possible problem.</source>
+        <translation>問題がないか確認中です。</translation>
     </message>
 </context>
 <context>
@@ -4263,6 +4290,16 @@ Or, after step 1 and mmctl auth login:</source>
             <numerusform>他 %n 件</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Goroutines of %1 are waiting here.</source>
+        <translation>%1のgoroutineがここで待機しています。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more service(s)</source>
+        <translation>
+            <numerusform>他%n件のサービス</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ProblemSheet</name>
@@ -4301,10 +4338,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Show who sees whom</source>
         <translation>相互の認識状況を表示</translation>
-    </message>
-    <message>
-        <source>Each row shows whom that node sees.</source>
-        <translation>各行は、そのノードが認識している相手を示します。</translation>
     </message>
     <message>
         <source>peer %1</source>
@@ -4355,10 +4388,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>直前の変更</translation>
     </message>
     <message>
-        <source>Also checked</source>
-        <translation>その他の確認項目</translation>
-    </message>
-    <message>
         <source>The server says</source>
         <translation>サーバーのメッセージ</translation>
     </message>
@@ -4385,6 +4414,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Restart…</source>
         <translation>再起動…</translation>
+    </message>
+    <message>
+        <source>The cause is not certain</source>
+        <translation>原因は未確定です</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>セットアップを開く</translation>
     </message>
 </context>
 <context>
@@ -5147,10 +5184,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>primary</source>
         <translation>プライマリ</translation>
-    </message>
-    <message>
-        <source>%1 % CPU</source>
-        <translation>CPU %1%</translation>
     </message>
     <message>
         <source>Answers in %1</source>
@@ -7112,12 +7145,6 @@ Or, after step 1 and mmctl auth login:</source>
             <numerusform>{nodes}は多要素認証を要求していますが、トークンのアカウントでは未設定です</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} refuses these credentials a part of the answers</source>
-        <translation>
-            <numerusform>{nodes}は、この認証情報では一部の応答を拒否します</numerusform>
-        </translation>
-    </message>
     <message>
         <source>second factor missing</source>
         <translation>多要素認証が未設定</translation>
@@ -7188,12 +7215,6 @@ No port 9201: publish it.</source>
             <numerusform>{nodes}が{endpoints}を{redirectTo}にリダイレクトしています</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
-        <translation>
-            <numerusform>{nodes}が{endpoints}にWebページを返しています。前段にログインページや別のプログラムがある可能性があります</numerusform>
-        </translation>
-    </message>
     <message>
         <source>unexpected answer from {nodes} to {endpoints}: {detail}</source>
         <translation>{nodes}の{endpoints}への応答が想定と異なります: {detail}</translation>
@@ -7251,10 +7272,6 @@ A quick answer: the network in between is slow; a slow answer: go to the next st
         <translation>このノードだけが遅い場合は、過負荷（ロードアベレージがCPU数を大きく超過）でないか確認します。</translation>
     </message>
     <message>
-        <source>the answer of {nodes} to {endpoints} cannot be read</source>
-        <translation>{nodes}の{endpoints}への応答を解析できません</translation>
-    </message>
-    <message>
         <source>unreadable answer</source>
         <translation>解析できない応答</translation>
     </message>
@@ -7269,12 +7286,6 @@ A quick answer: the network in between is slow; a slow answer: go to the next st
     <message>
         <source>unexpected answer</source>
         <translation>想定外の応答</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} limits the rate of requests</source>
-        <translation>
-            <numerusform>{nodes}がリクエストをレート制限しています</numerusform>
-        </translation>
     </message>
     <message>
         <source>rate limited</source>
@@ -7333,10 +7344,6 @@ A quick answer: the network in between is slow; a slow answer: go to the next st
         <translation>
             <numerusform>{nodes}の証明書は{names}用で、{expected}用ではありません</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>pinned is {oldPin}, now it is {newPin}</source>
-        <translation>ピン留めした鍵: {oldPin}、現在の鍵: {newPin}</translation>
     </message>
     <message>
         <source>See why the renewal does not work.
@@ -8629,12 +8636,6 @@ To have them told apart, set ClusterSettings.OverrideHostname of each node to it
         </translation>
     </message>
     <message numerus="yes">
-        <source>it still answers {answersOn}</source>
-        <translation>
-            <numerusform>{answersOn}には引き続き応答しています</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes}は起動中です</numerusform>
@@ -8751,12 +8752,6 @@ See which control plane it reads them from, and whether it reaches it. Without i
 取得元のコントロールプレーンと、そこに到達できるかを確認します。到達できないとAPIは読み込まれません。</translation>
     </message>
     <message>
-        <source>Count the errors twice, a minute apart.
-The number rises: read them.</source>
-        <translation>1分あけてエラー数を2回数えます。
-増える: 内容を確認します。</translation>
-    </message>
-    <message>
         <source>See for how long the machine&apos;s processes have run.
 Under five minutes: wait; longer: read the journal.</source>
         <translation>マシン上のプロセスの稼働時間を確認します。
@@ -8851,14 +8846,6 @@ true: メモリ不足です。falseで数値が0以外: クラッシュしてい
     <message>
         <source>{part} of the requests fail</source>
         <translation>リクエストの{part}が失敗</translation>
-    </message>
-    <message>
-        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
-        <translation>プロキシが接続{connections}件中{strange}件を、このクラスター外のサーバー（{version}）に転送しています</translation>
-    </message>
-    <message>
-        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
-        <translation>プロキシがこのクラスター外のサーバー（{version}）に転送しています</translation>
     </message>
     <message>
         <source>the proxy sends nothing to {nodes}</source>
@@ -8991,10 +8978,6 @@ Upgrade $http_upgradeがない: websocketで終わるlocationに追加して再�
     <message>
         <source>the member list</source>
         <translation>メンバーリスト</translation>
-    </message>
-    <message>
-        <source>which settings differ</source>
-        <translation>不一致の設定項目</translation>
     </message>
     <message>
         <source>the client configuration</source>
@@ -9143,12 +9126,6 @@ A quick 200: the network or a firewall is at fault; the same trouble as from her
 No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
         <translation>各ノードがアドバタイズしている内容を確認します。稼働中のノードは2分以内に更新されています。
 新しい行がない: クラスタリングが無効か、別のデータベースを使っています。他から到達できないアドレス: OverrideHostnameかAdvertiseAddressを設定します。</translation>
-    </message>
-    <message>
-        <source>See whether one session blocks the others: many rows have its number in blocked_by.
-No rows: no lock is involved.</source>
-        <translation>他をブロックしているセッションがないか確認します。あれば、その番号が多数の行のblocked_byに表示されます。
-行がない: ロックが原因ではありません。</translation>
     </message>
     <message>
         <source>See whether the connections are used up, and by whom: their sum is near max.</source>
@@ -9479,10 +9456,6 @@ No rows: no lock is involved.</source>
     <message>
         <source>all fell silent, so either the cluster or this computer&apos;s connection to it has failed</source>
         <translation>すべての応答が途絶えました。クラスターか、この端末からの接続のどちらかに障害があります</translation>
-    </message>
-    <message>
-        <source>no node is left to serve</source>
-        <translation>サービスを提供できるノードが残っていません</translation>
     </message>
     <message numerus="yes">
         <source>{count} more is critical</source>
@@ -11397,10 +11370,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>サーバーはパケットの一部を収集できませんでした: {1}</translation>
     </message>
     <message>
-        <source>the server may not read or write config.json</source>
-        <translation>サーバーに config.json の読み取りまたは書き込み権限がありません</translation>
-    </message>
-    <message>
         <source>the system of {nodes} is {1}</source>
         <translation>{nodes}の OS は{1}です</translation>
     </message>
@@ -12670,12 +12639,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
             <numerusform>{nodes}がクラッシュしました</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} ended without shutting down, as if killed</source>
-        <translation>
-            <numerusform>{nodes}は強制終了されたかのように、シャットダウン処理なしで終了しました</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{nodes} started again and again</source>
         <translation>{nodes}が起動を繰り返しました</translation>
@@ -13115,10 +13078,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>The impact on users is unknown: nothing is being checked.</source>
         <translation>チェックが行われていないため、ユーザーへの影響は不明です。</translation>
-    </message>
-    <message>
-        <source>Nobody is served: no node is running.</source>
-        <translation>稼働中のノードがなく、誰も利用できません。</translation>
     </message>
     <message>
         <source>{share} of test requests to the users&apos; address fail.</source>
@@ -13955,14 +13914,6 @@ Errors and no table: repair the store, because without it Patroni demotes the pr
         <translation>{node}が{others}から分断されています{cut}。互いに認識できず、自らリーダーになって定期ジョブを二重に実行しています</translation>
     </message>
     <message>
-        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
-        <translation>ノードではなくプロキシ自身がHTTP {status}を返しています{cut}</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
-        <translation>プロキシ経由のリクエスト{connections}件中{failed}件がHTTP {status}で失敗しました{cut}。ノードが返した応答ではありません</translation>
-    </message>
-    <message>
         <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
         <translation>オリジン{origin}がサーバーのSiteURL {siteUrl}と異なるため、ブラウザーのWebSocketが拒否されます{cut}</translation>
     </message>
@@ -14505,14 +14456,6 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
         <translation>{part}にバケットがありません</translation>
     </message>
     <message>
-        <source>{part} has a certificate that the nodes do not accept</source>
-        <translation>{part}の証明書をノードが受け入れません</translation>
-    </message>
-    <message>
-        <source>{part} has a name that does not resolve</source>
-        <translation>{part}の名前を解決できません</translation>
-    </message>
-    <message>
         <source>{part} is full</source>
         <translation>{part}に空きがありません</translation>
     </message>
@@ -14623,14 +14566,6 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
     <message>
         <source>{failed} of the last {attempts} attempts failed</source>
         <translation>直近 {attempts} 回のうち {failed} 回が失敗しました</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average, instead of {usualMs}</source>
-        <translation>通常は {usualMs}のところ、平均 {ms}かかっています</translation>
-    </message>
-    <message>
-        <source>it takes {ms} on average</source>
-        <translation>平均 {ms}かかっています</translation>
     </message>
     <message>
         <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
@@ -15805,22 +15740,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>{nodes} のヘルスチェック失敗</translation>
     </message>
     <message>
-        <source>repeated restarts of {nodes}</source>
-        <translation>{nodes} の度重なる再起動</translation>
-    </message>
-    <message>
-        <source>a crash of {nodes}</source>
-        <translation>{nodes} のクラッシュ</translation>
-    </message>
-    <message>
-        <source>a failed start of {nodes}</source>
-        <translation>{nodes} の起動失敗</translation>
-    </message>
-    <message>
-        <source>lack of memory on {nodes}</source>
-        <translation>{nodes} のメモリ不足</translation>
-    </message>
-    <message>
         <source>a full disk on {nodes}</source>
         <translation>{nodes} のディスク容量不足</translation>
     </message>
@@ -15841,20 +15760,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>ノード間で設定が異なっていました</translation>
     </message>
     <message>
-        <source>the guide held a change that made things worse</source>
-        <translation>状況を悪化させた変更をガイドが保留しました</translation>
-    </message>
-    <message>
-        <source>a wrong clock on {nodes}</source>
-        <translation>{nodes} の時刻のずれ</translation>
-    </message>
-    <message>
         <source>errors at the proxy</source>
         <translation>プロキシでのエラー</translation>
-    </message>
-    <message>
-        <source>WebSockets were refused by {nodes}</source>
-        <translation>{nodes} が WebSocket を拒否しました</translation>
     </message>
     <message>
         <source>slow answers from {nodes}</source>
@@ -15877,28 +15784,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>{nodes} のロック</translation>
     </message>
     <message>
-        <source>the database took no writes</source>
-        <translation>データベースに書き込めませんでした</translation>
-    </message>
-    <message>
         <source>replication to {nodes} fell behind</source>
         <translation>{nodes} へのレプリケーションが遅延しました</translation>
-    </message>
-    <message>
-        <source>a shortage of database connections</source>
-        <translation>データベース接続の不足</translation>
-    </message>
-    <message>
-        <source>a fault in “{part}”</source>
-        <translation>「{part}」の障害</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported</source>
-        <translation>「{reason}」が報告されました</translation>
-    </message>
-    <message>
-        <source>“{reason}” was reported for {nodes}</source>
-        <translation>{nodes} で「{reason}」が報告されました</translation>
     </message>
     <message>
         <source>requests were slow</source>
@@ -15997,10 +15884,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Too little load has been recorded so far.</source>
         <translation>負荷の記録がまだ足りません。</translation>
-    </message>
-    <message>
-        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
-        <translation>{hour} の負荷からの推定で、各ノード（{cores} コア）の約 {share}。データは {hours} 時間分です。</translation>
     </message>
     <message>
         <source>The others lack the CPU for your busiest hour</source>
@@ -16197,14 +16080,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>ユーザーが投稿を読めませんでした</translation>
     </message>
     <message>
-        <source>a fault of the database</source>
-        <translation>データベースの障害</translation>
-    </message>
-    <message>
-        <source>a fault of the file store</source>
-        <translation>ファイルストアの障害</translation>
-    </message>
-    <message>
         <source>not counting {nodes}, {clause}</source>
         <translation>{nodes} を除き、{clause}</translation>
     </message>
@@ -16329,10 +16204,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>どのノードもデータベースに書き込めず、サービスが停止しています。</translation>
     </message>
     <message>
-        <source>Nobody is served: no node answers.</source>
-        <translation>応答するノードがなく、誰も利用できません。</translation>
-    </message>
-    <message>
         <source>Users cannot connect: the certificate of their address has expired.</source>
         <translation>公開アドレスの証明書が期限切れのため、ユーザーは接続できません。</translation>
     </message>
@@ -16343,10 +16214,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Users are affected, but nothing shows that this problem is why.</source>
         <translation>ユーザーに影響が出ていますが、この問題が原因だという根拠はありません。</translation>
-    </message>
-    <message>
-        <source>wrong answers from {nodes}</source>
-        <translation>{nodes} からの不正な応答</translation>
     </message>
     <message>
         <source>this computer cannot reach {nodes}, while the public address answers</source>
@@ -16367,10 +16234,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>No longer checked, so this may not be over</source>
         <translation>確認できなくなったため、続いている可能性があります</translation>
-    </message>
-    <message>
-        <source>an expired certificate on {nodes}</source>
-        <translation>{nodes} の証明書の期限切れ</translation>
     </message>
     <message>
         <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
@@ -18014,6 +17877,428 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <source>Will every backup connect directly to PostgreSQL?</source>
         <translation>バックアップはすべて PostgreSQL に直接接続しますか？</translation>
     </message>
+    <message>
+        <source>{nodes} is down: it crashed or was killed</source>
+        <translation>{nodes}がダウンしています（クラッシュまたは強制終了）</translation>
+    </message>
+    <message>
+        <source>The service</source>
+        <translation>サービス</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node is running.</source>
+        <translation>{product}がダウンしています。稼働中のノードがありません。</translation>
+    </message>
+    <message>
+        <source>{product} is down: no node answers.</source>
+        <translation>{product}がダウンしています。応答するノードがありません。</translation>
+    </message>
+    <message>
+        <source>no node can serve users</source>
+        <translation>サービスを提供できるノードがありません</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average, instead of {usualMs}</source>
+        <translation>リクエストに平均 {ms}かかっています（通常は {usualMs}）</translation>
+    </message>
+    <message>
+        <source>a request takes {ms} on average</source>
+        <translation>リクエストに平均 {ms}かかっています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses some requests: the credentials lack a permission</source>
+        <translation>
+            <numerusform>{nodes}が一部のリクエストを拒否しています。認証情報の権限が不足しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} rejected the credentials</source>
+        <translation>{nodes}が認証情報を拒否しました</translation>
+    </message>
+    <message>
+        <source>the credentials lacked a permission on {nodes}</source>
+        <translation>{nodes}で認証情報の権限が不足していました</translation>
+    </message>
+    <message>
+        <source>{nodes} refused monitoring requests</source>
+        <translation>{nodes}が監視リクエストを拒否しました</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with a web page{cut} to {endpoints}: a login page or another program may be in the way</source>
+        <translation>
+            <numerusform>{nodes}がWebページを返しています{cut}（{endpoints}）。前段にログインページや別のプログラムがある可能性があります</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is rate-limiting requests</source>
+        <translation>
+            <numerusform>{nodes}がリクエストをレート制限しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends unreadable answers{cut} to {endpoints}</source>
+        <translation>
+            <numerusform>{nodes}が解析できない応答を返しています{cut}（{endpoints}）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answers from {nodes}</source>
+        <translation>{nodes}からの想定外の応答</translation>
+    </message>
+    <message>
+        <source>answers from {nodes} were too large</source>
+        <translation>{nodes}の応答が大きすぎました</translation>
+    </message>
+    <message>
+        <source>requests to {nodes} hit a rate limit</source>
+        <translation>{nodes}へのリクエストがレート制限に達しました</translation>
+    </message>
+    <message>
+        <source>the pin is {oldPin}, but the key is now {newPin}</source>
+        <translation>ピン留めした鍵は {oldPin} ですが、現在の鍵は {newPin} です</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was about to expire</source>
+        <translation>{nodes}の証明書が期限切れ間近でした</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was not trusted</source>
+        <translation>{nodes}の証明書が信頼されていませんでした</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} was for another name</source>
+        <translation>{nodes}の証明書の名前が一致しませんでした</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} did not match its pin</source>
+        <translation>{nodes}の公開鍵がピン留めしたものと異なっていました</translation>
+    </message>
+    <message>
+        <source>a component failed on {nodes} ({component})</source>
+        <translation>{nodes}でコンポーネントの障害が発生しました（{component}）</translation>
+    </message>
+    <message>
+        <source>this workstation had no network</source>
+        <translation>この端末はネットワークに接続されていませんでした</translation>
+    </message>
+    <message>
+        <source>this computer could not reach the cluster</source>
+        <translation>この端末からクラスターに到達できませんでした</translation>
+    </message>
+    <message>
+        <source>a secret could not be read</source>
+        <translation>シークレットを読み取れませんでした</translation>
+    </message>
+    <message>
+        <source>some checks were waiting for your agreement</source>
+        <translation>一部のチェックが同意待ちでした</translation>
+    </message>
+    <message>
+        <source>the nodes have different {setting}: {values}</source>
+        <translation>ノード間で{setting}が異なります: {values}</translation>
+    </message>
+    <message>
+        <source>the nodes had different database schemas</source>
+        <translation>ノード間でデータベーススキーマが異なっていました</translation>
+    </message>
+    <message>
+        <source>the nodes had different plugins</source>
+        <translation>ノード間でプラグインが異なっていました</translation>
+    </message>
+    <message>
+        <source>a configuration change was put on hold</source>
+        <translation>設定変更が保留されました</translation>
+    </message>
+    <message>
+        <source>the clock was wrong on {nodes}</source>
+        <translation>{nodes}の時刻がずれていました</translation>
+    </message>
+    <message>
+        <source>session {pid} is blocking other statements on {nodes}</source>
+        <translation>{nodes}でセッション {pid} が他のステートメントをブロックしています</translation>
+    </message>
+    <message>
+        <source>the database accepted no writes</source>
+        <translation>データベースに書き込めませんでした</translation>
+    </message>
+    <message>
+        <source>the database had more than one primary</source>
+        <translation>データベースにプライマリが複数ありました</translation>
+    </message>
+    <message>
+        <source>database connections ran out</source>
+        <translation>データベース接続が枯渇しました</translation>
+    </message>
+    <message>
+        <source>a replication slot on {nodes} fell behind</source>
+        <translation>{nodes}のレプリケーションスロットが遅延しました</translation>
+    </message>
+    <message>
+        <source>{nodes} had invalid indexes</source>
+        <translation>{nodes}に無効なインデックスがありました</translation>
+    </message>
+    <message>
+        <source>transaction ids on {nodes} approached wraparound</source>
+        <translation>{nodes}のトランザクション ID が周回に近づいていました</translation>
+    </message>
+    <message>
+        <source>the status of {nodes} could not be read</source>
+        <translation>{nodes}の状態を読み取れませんでした</translation>
+    </message>
+    <message>
+        <source>posts were lost between nodes</source>
+        <translation>ノード間で投稿が失われました</translation>
+    </message>
+    <message>
+        <source>posts were slow to reach other nodes</source>
+        <translation>他のノードへの投稿の配信が遅延しました</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer</source>
+        <translation>{nodes}のゴシップポートが応答しませんでした</translation>
+    </message>
+    <message>
+        <source>other nodes suspected {nodes} of having failed</source>
+        <translation>他のノードが{nodes}の障害を疑っていました</translation>
+    </message>
+    <message>
+        <source>a background job failed</source>
+        <translation>バックグラウンドジョブが失敗しました</translation>
+    </message>
+    <message>
+        <source>a background job was stuck</source>
+        <translation>バックグラウンドジョブが停滞しました</translation>
+    </message>
+    <message>
+        <source>searches fell back to the database</source>
+        <translation>検索がデータベースにフォールバックしました</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} crashed or was killed</source>
+        <translation>
+            <numerusform>{nodes}がクラッシュしたか、強制終了されました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} failed to start</source>
+        <translation>{nodes}が起動に失敗しました</translation>
+    </message>
+    <message>
+        <source>{nodes} kept restarting</source>
+        <translation>{nodes}が再起動を繰り返しました</translation>
+    </message>
+    <message>
+        <source>{nodes} kept logging the same error</source>
+        <translation>{nodes}のログに同じエラーが繰り返し記録されました</translation>
+    </message>
+    <message>
+        <source>other nodes could not get the status of {nodes}</source>
+        <translation>他のノードが{nodes}の状態を取得できませんでした</translation>
+    </message>
+    <message>
+        <source>the cluster had a member that is not in the cluster file</source>
+        <translation>クラスターファイルにないメンバーがクラスターに参加していました</translation>
+    </message>
+    <message>
+        <source>the nodes did not form a cluster</source>
+        <translation>ノードがクラスターを形成していませんでした</translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers other checks ({answersOn})</source>
+        <translation>
+            <numerusform>他のチェック（{answersOn}）には引き続き応答しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+If the number rises, read the errors.</source>
+        <translation>1分あけてエラー数を2回数えます。
+増えていれば、エラーの内容を確認します。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was starting</source>
+        <translation>
+            <numerusform>{nodes}は起動中でした</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was draining</source>
+        <translation>
+            <numerusform>{nodes}はドレイン中でした</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was in maintenance</source>
+        <translation>
+            <numerusform>{nodes}はメンテナンス中でした</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} refused WebSockets</source>
+        <translation>{nodes}がWebSocketを拒否しました</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not be read</source>
+        <translation>Kubernetesの情報を取得できませんでした</translation>
+    </message>
+    <message>
+        <source>{nodes} failed in Kubernetes</source>
+        <translation>Kubernetes上で{nodes}に障害が発生しました</translation>
+    </message>
+    <message>
+        <source>some pods were missing</source>
+        <translation>一部のPodが不足していました</translation>
+    </message>
+    <message>
+        <source>a rollout was stuck</source>
+        <translation>ロールアウトが停滞しました</translation>
+    </message>
+    <message>
+        <source>the proxy reaches no node (HTTP {status})</source>
+        <translation>プロキシがどのノードにも到達できません（HTTP {status}）</translation>
+    </message>
+    <message>
+        <source>the proxy itself answers with HTTP {status}</source>
+        <translation>プロキシ自身がHTTP {status}を返しています</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}</source>
+        <translation>プロキシ経由のリクエスト{connections}件中{failed}件がHTTP {status}で失敗しました</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server outside this cluster (version {version})</source>
+        <translation>プロキシが接続{connections}件中{strange}件を、このクラスター外のサーバー（バージョン {version}）に転送しています</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server outside this cluster (version {version})</source>
+        <translation>プロキシがこのクラスター外のサーバー（バージョン {version}）に転送しています</translation>
+    </message>
+    <message>
+        <source>the proxy left out {nodes}</source>
+        <translation>プロキシが{nodes}に振り分けていませんでした</translation>
+    </message>
+    <message>
+        <source>the proxy was misconfigured</source>
+        <translation>プロキシの設定に誤りがありました</translation>
+    </message>
+    <message>
+        <source>the configuration</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>the licence needed renewing</source>
+        <translation>ライセンスの更新が必要でした</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others.
+The same number in blocked_by in many rows: that session holds the lock; no rows: no lock is involved.</source>
+        <translation>他をブロックしているセッションがないか確認します。
+多数の行のblocked_byが同じ番号: そのセッションがロックを保持しています; 行がない: ロックが原因ではありません。</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} was slow</source>
+        <translation>プラグイン {timerOf} の処理が遅くなっていました</translation>
+    </message>
+    <message>
+        <source>{part} was slow</source>
+        <translation>{part}の応答が遅くなっていました</translation>
+    </message>
+    <message>
+        <source>{part} failed</source>
+        <translation>{part}で障害が発生しました</translation>
+    </message>
+    <message>
+        <source>{why} (seen on {nodes})</source>
+        <translation>{why}（{nodes}で検出）</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} had expired</source>
+        <translation>{nodes}の証明書が期限切れでした</translation>
+    </message>
+    <message>
+        <source>the upgrade to {version} was put on hold</source>
+        <translation>{version} へのアップグレードが保留されました</translation>
+    </message>
+    <message>
+        <source>outage: {why}</source>
+        <translation>サービス停止: {why}</translation>
+    </message>
+    <message>
+        <source>{clause} on {version}</source>
+        <translation>バージョン {version} で{clause}</translation>
+    </message>
+    <message>
+        <source>{title} (made up)</source>
+        <translation>{title}（架空）</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from one hour.</source>
+        <translation>1時間分のデータからの推定で、各ノード（{cores} コア）の約 {share}。</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from the busiest of {hours} hours ({hour}).</source>
+        <translation>{hours} 時間のうち最も負荷の高い1時間（{hour}）からの推定で、各ノード（{cores} コア）の約 {share}。</translation>
+    </message>
+    <message>
+        <source>the name of {part} did not resolve</source>
+        <translation>{part}の名前を解決できませんでした</translation>
+    </message>
+    <message>
+        <source>the name of {part} does not resolve</source>
+        <translation>{part}の名前を解決できません</translation>
+    </message>
+    <message>
+        <source>the nodes reject the certificate of {part}</source>
+        <translation>ノードが{part}の証明書を拒否しています</translation>
+    </message>
+    <message>
+        <source>the nodes rejected the certificate of {part}</source>
+        <translation>ノードが{part}の証明書を拒否しました</translation>
+    </message>
+    <message>
+        <source>the server has no permission to read or write config.json</source>
+        <translation>サーバーに config.json の読み取りまたは書き込み権限がありません</translation>
+    </message>
+    <message>
+        <source>{part} could not be reached</source>
+        <translation>{part}に到達できませんでした</translation>
+    </message>
+    <message>
+        <source>{part} could not save its data</source>
+        <translation>{part}がデータを保存できませんでした</translation>
+    </message>
+    <message>
+        <source>{part} denied access</source>
+        <translation>{part}がアクセスを拒否しました</translation>
+    </message>
+    <message>
+        <source>{part} did not answer</source>
+        <translation>{part}が応答しませんでした</translation>
+    </message>
+    <message>
+        <source>{part} did not have the bucket</source>
+        <translation>{part}にバケットがありませんでした</translation>
+    </message>
+    <message>
+        <source>{part} needed an encrypted connection</source>
+        <translation>{part}には暗号化された接続が必要でした</translation>
+    </message>
+    <message>
+        <source>{part} refused connections</source>
+        <translation>{part}が接続を拒否しました</translation>
+    </message>
+    <message>
+        <source>{part} refused the user or password</source>
+        <translation>{part}がユーザーまたはパスワードを拒否しました</translation>
+    </message>
+    <message>
+        <source>{part} was a read-only replica</source>
+        <translation>{part}は読み取り専用のレプリカでした</translation>
+    </message>
+    <message>
+        <source>{part} was full</source>
+        <translation>{part}に空きがありませんでした</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18689,10 +18974,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>進捗</translation>
     </message>
     <message>
-        <source>Cannot open the bundle</source>
-        <translation>バンドルを開けません</translation>
-    </message>
-    <message>
         <source>Bundle</source>
         <translation>バンドル</translation>
     </message>
@@ -18759,10 +19040,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>オプション: %1</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
         <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
         <translation>次の行には、Rollcallが把握していないシークレットが含まれている可能性があります。アーカイブを渡す前に確認してください:</translation>
     </message>
@@ -18814,16 +19091,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Read the logs</source>
         <translation>ログを読む</translation>
-    </message>
-    <message>
-        <source>These files are not enough for a verdict.</source>
-        <translation>これらのファイルだけでは判定できません。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Findings: %n problem(s)</source>
-        <translation>
-            <numerusform>検出結果: 問題 %n 件</numerusform>
-        </translation>
     </message>
     <message>
         <source>No lasting failure found in these files.</source>
@@ -19455,10 +19722,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>%1の構成要素、%2</translation>
     </message>
     <message>
-        <source>opened file</source>
-        <translation>開いているファイル</translation>
-    </message>
-    <message>
         <source>Help</source>
         <translation>ヘルプ</translation>
     </message>
@@ -19651,6 +19914,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>No history is kept</source>
         <translation>履歴は保存されません</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>未読み取り: %1</translation>
     </message>
 </context>
 <context>
@@ -20768,10 +21035,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>このクラスターの初回チェックがまだ完了していません。</translation>
     </message>
     <message>
-        <source>Enter the wanted version, such as 10.12.0.</source>
-        <translation>目標バージョンを入力してください（例: 10.12.0）。</translation>
-    </message>
-    <message>
         <source>The plan is refused for the reasons below.</source>
         <translation>下記の理由により、この計画は実施できません。</translation>
     </message>
@@ -20794,6 +21057,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Bring %1 to %2…</source>
         <translation>%1 を %2 に更新…</translation>
+    </message>
+    <message>
+        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <translation>アップグレード先のバージョンを、3つの数字をすべて含めて入力してください。</translation>
     </message>
 </context>
 <context>
@@ -21446,6 +21713,18 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <source>impact unknown for %1</source>
         <translation>影響不明 %1</translation>
     </message>
+    <message>
+        <source>available · this month is made up</source>
+        <translation>稼働 · この月は架空のデータ</translation>
+    </message>
+    <message>
+        <source>No other node does the job of %1</source>
+        <translation>%1の役割を担うノードが他にありません</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>期限超過</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -21978,6 +22257,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Trends: open the chart&apos;s menu</source>
         <translation>推移: グラフの操作メニュー</translation>
+    </message>
+    <message>
+        <source>Incidents: acknowledge</source>
+        <translation>インシデント: 障害確認</translation>
     </message>
 </context>
 <context>
@@ -22962,6 +23245,41 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     </message>
 </context>
 <context>
+    <name>rollcall::OpenedBundlePage</name>
+    <message>
+        <source>Ca&amp;ncel</source>
+        <translation>キャンセル(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進捗</translation>
+    </message>
+    <message>
+        <source>What the Board shows is not repeated here.</source>
+        <translation>ボードに表示される内容は、ここでは省略しています。</translation>
+    </message>
+    <message>
+        <source>There is no Board, because this bundle has no usable recording of the cluster.</source>
+        <translation>このバンドルには利用できるクラスターの記録がないため、ボードは表示されません。</translation>
+    </message>
+    <message>
+        <source>The files add nothing to the Board.</source>
+        <translation>ファイルには、ボードの内容以外の情報はありません。</translation>
+    </message>
+    <message>
+        <source>These files are not enough for a verdict.</source>
+        <translation>これらのファイルだけでは判定できません。</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>バンドル</translation>
+    </message>
+    <message>
+        <source>findings, files, support packet</source>
+        <translation>検出事項, ファイル, サポートパケット</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
@@ -23201,8 +23519,14 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>コマンドをコピー</translation>
     </message>
     <message>
-        <source>Who sees whom</source>
-        <translation>ノード間の認識状況</translation>
+        <source>More details</source>
+        <translation>さらに詳しく</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other check(s)</source>
+        <translation>
+            <numerusform>他%n件のチェック</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23246,10 +23570,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <source>Opened file</source>
         <translation>開いているファイル</translation>
     </message>
-    <message>
-        <source>%1 (file)</source>
-        <translation>%1（ファイル）</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -23280,6 +23600,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Until it has been read up to here, older findings such as leaks may be missing.</source>
         <translation>ここまでの読み込みが終わるまでは、リークなど以前からの検出結果が表示されないことがあります。</translation>
+    </message>
+    <message>
+        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <translation>バンドルはこれより後（%1）に作成されました。その時点の問題は「バンドル」ページで確認できます。</translation>
     </message>
 </context>
 <context>
@@ -23670,6 +23994,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>%1 cannot be opened.</source>
         <translation>%1を開けません。</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>バンドルを開けません</translation>
     </message>
 </context>
 <context>
@@ -24315,10 +24643,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>A live cluster is critical: %1</source>
-        <translation>監視中のクラスターが重大な状態です: %1</translation>
-    </message>
-    <message>
         <source>Add Your Cluster…</source>
         <translation>クラスターを追加…</translation>
     </message>
@@ -24459,10 +24783,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>表示</translation>
     </message>
     <message>
-        <source>It means</source>
-        <translation>意味</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>実行</translation>
     </message>
@@ -24473,6 +24793,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Asking…</source>
         <translation>問い合わせ中…</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>判断・対処</translation>
     </message>
 </context>
 <context>
@@ -24499,6 +24823,10 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>What to do</source>
         <translation>対処方法</translation>
+    </message>
+    <message>
+        <source>Also checked</source>
+        <translation>その他の確認項目</translation>
     </message>
 </context>
 <context>
@@ -24639,24 +24967,8 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>直近 1 分</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>表示</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>ユーザー</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>グラフ</translation>
-    </message>
-    <message>
         <source>The chart appears here once figures are stored.</source>
         <translation>測定値が保存されると、ここにグラフが表示されます。</translation>
-    </message>
-    <message>
-        <source>What users do</source>
-        <translation>ユーザーの操作</translation>
     </message>
 </context>
 <context>
@@ -25200,6 +25512,45 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Last hour</source>
         <translation>過去1時間</translation>
+    </message>
+    <message>
+        <source>Measuring…</source>
+        <translation>計測中…</translation>
+    </message>
+    <message>
+        <source>No request of a user was seen lately</source>
+        <translation>最近のユーザーリクエストはありません</translation>
+    </message>
+    <message>
+        <source>Working: %1</source>
+        <translation>正常: %1</translation>
+    </message>
+    <message>
+        <source>Working: %1 · Not seen lately: %2</source>
+        <translation>正常: %1 · 最近の利用なし: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersPanel</name>
+    <message>
+        <source>Users</source>
+        <translation>ユーザー</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>詳細</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>推移</translation>
+    </message>
+    <message>
+        <source>Less</source>
+        <translation>折りたたむ</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>ユーザーの操作</translation>
     </message>
 </context>
 <context>
