@@ -385,7 +385,7 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Sieht keinen anderen Knoten</translation>
     </message>
     <message>
-        <source>Seen by no node that it sees</source>
+        <source>Sees others, but is not seen</source>
         <translation>Sieht andere, die ihn nicht sehen</translation>
     </message>
     <message>
@@ -4502,6 +4502,22 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket geöffnet</translation>
+    </message>
+    <message>
+        <source>Gossip port: %1</source>
+        <translation>Gossip-Port: %1</translation>
+    </message>
+    <message>
+        <source>Does not see %1</source>
+        <translation>Sieht %1 nicht</translation>
+    </message>
+    <message>
+        <source>Suspects %1</source>
+        <translation>Hält %1 für verdächtig</translation>
+    </message>
+    <message>
+        <source>Sees all other nodes</source>
+        <translation>Sieht alle anderen Knoten</translation>
     </message>
 </context>
 <context>
@@ -21292,7 +21308,7 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>%1 auf %2 bringen…</translation>
     </message>
     <message>
-        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>Geben Sie die Zielversion mit allen drei Zahlen ein.</translation>
     </message>
 </context>
@@ -23842,7 +23858,7 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Solange die Aufzeichnung noch eingelesen wird, können ältere Befunde wie Lecks fehlen.</translation>
     </message>
     <message>
-        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>Das Bundle wurde später erstellt (%1). Die Seite Bundle zeigt, was zu dieser Zeit nicht stimmte.</translation>
     </message>
 </context>
@@ -25762,7 +25778,7 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Messung läuft…</translation>
     </message>
     <message>
-        <source>No request of a user was seen lately</source>
+        <source>No recent user requests were seen</source>
         <translation>Zuletzt keine Benutzeranfragen gesehen</translation>
     </message>
     <message>

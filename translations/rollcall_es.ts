@@ -385,7 +385,7 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>No ve ningún otro nodo</translation>
     </message>
     <message>
-        <source>Seen by no node that it sees</source>
+        <source>Sees others, but is not seen</source>
         <translation>Ve nodos que no lo ven</translation>
     </message>
     <message>
@@ -4502,6 +4502,22 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket abierto</translation>
+    </message>
+    <message>
+        <source>Gossip port: %1</source>
+        <translation>Puerto de gossip: %1</translation>
+    </message>
+    <message>
+        <source>Does not see %1</source>
+        <translation>No ve a %1</translation>
+    </message>
+    <message>
+        <source>Suspects %1</source>
+        <translation>Sospecha de %1</translation>
+    </message>
+    <message>
+        <source>Sees all other nodes</source>
+        <translation>Ve a todos los demás nodos</translation>
     </message>
 </context>
 <context>
@@ -21292,7 +21308,7 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Llevar %1 a %2…</translation>
     </message>
     <message>
-        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>Introduzca la versión de destino, con sus tres números.</translation>
     </message>
 </context>
@@ -23842,7 +23858,7 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Hasta que se haya leído hasta aquí, pueden faltar hallazgos anteriores, como las fugas.</translation>
     </message>
     <message>
-        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>El paquete se creó más tarde (%1). La página Paquete indica qué fallaba entonces.</translation>
     </message>
 </context>
@@ -25762,7 +25778,7 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Midiendo…</translation>
     </message>
     <message>
-        <source>No request of a user was seen lately</source>
+        <source>No recent user requests were seen</source>
         <translation>Sin solicitudes recientes de usuarios</translation>
     </message>
     <message>

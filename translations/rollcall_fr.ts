@@ -385,7 +385,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Ne voit aucun autre nœud</translation>
     </message>
     <message>
-        <source>Seen by no node that it sees</source>
+        <source>Sees others, but is not seen</source>
         <translation>Voit des nœuds qui ne le voient pas</translation>
     </message>
     <message>
@@ -4502,6 +4502,22 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket ouvert</translation>
+    </message>
+    <message>
+        <source>Gossip port: %1</source>
+        <translation>Port gossip&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Does not see %1</source>
+        <translation>Ne voit pas %1</translation>
+    </message>
+    <message>
+        <source>Suspects %1</source>
+        <translation>Soupçonne %1</translation>
+    </message>
+    <message>
+        <source>Sees all other nodes</source>
+        <translation>Voit tous les autres nœuds</translation>
     </message>
 </context>
 <context>
@@ -21292,7 +21308,7 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Passer %1 à %2…</translation>
     </message>
     <message>
-        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>Saisissez la version cible, avec ses trois nombres.</translation>
     </message>
 </context>
@@ -23842,7 +23858,7 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Tant qu’il n’a pas été lu jusqu’ici, des constats plus anciens, comme les fuites, peuvent manquer.</translation>
     </message>
     <message>
-        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>Le diagnostic a été créé plus tard (%1). La page Diagnostic indique ce qui n’allait pas à ce moment-là.</translation>
     </message>
 </context>
@@ -25762,7 +25778,7 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Mesure en cours…</translation>
     </message>
     <message>
-        <source>No request of a user was seen lately</source>
+        <source>No recent user requests were seen</source>
         <translation>Aucune requête d’utilisateur vue récemment</translation>
     </message>
     <message>

@@ -381,7 +381,7 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>他のノードを認識せず</translation>
     </message>
     <message>
-        <source>Seen by no node that it sees</source>
+        <source>Sees others, but is not seen</source>
         <translation>相手からは認識されず</translation>
     </message>
     <message>
@@ -4484,6 +4484,22 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket 接続成功</translation>
+    </message>
+    <message>
+        <source>Gossip port: %1</source>
+        <translation>ゴシップポート: %1</translation>
+    </message>
+    <message>
+        <source>Does not see %1</source>
+        <translation>%1 が見えません</translation>
+    </message>
+    <message>
+        <source>Suspects %1</source>
+        <translation>%1 を疑っています</translation>
+    </message>
+    <message>
+        <source>Sees all other nodes</source>
+        <translation>他のすべてのノードが見えます</translation>
     </message>
 </context>
 <context>
@@ -21059,7 +21075,7 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>%1 を %2 に更新…</translation>
     </message>
     <message>
-        <source>Enter the version to upgrade to, with all three of its numbers.</source>
+        <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>アップグレード先のバージョンを、3つの数字をすべて含めて入力してください。</translation>
     </message>
 </context>
@@ -23602,7 +23618,7 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>ここまでの読み込みが終わるまでは、リークなど以前からの検出結果が表示されないことがあります。</translation>
     </message>
     <message>
-        <source>The bundle was made later, at %1. The page Bundle says what was wrong then.</source>
+        <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>バンドルはこれより後（%1）に作成されました。その時点の問題は「バンドル」ページで確認できます。</translation>
     </message>
 </context>
@@ -25518,7 +25534,7 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>計測中…</translation>
     </message>
     <message>
-        <source>No request of a user was seen lately</source>
+        <source>No recent user requests were seen</source>
         <translation>最近のユーザーリクエストはありません</translation>
     </message>
     <message>

@@ -210,6 +210,9 @@ TEST_F(BoardCardsTest, AmongManyNodesTheCardLeadsToWhoSeesWhom)
     EXPECT_TRUE(child<QWidget>("whoSeesWhom").isVisible());
     clusters.publish(key, nodes(30).agreed().believe(11, 20, Belief::Suspected).add(Code::GossipSuspect, {20}).state());
     EXPECT_EQ(linkOf("to.gossip").page, u"gossip"_s);
+    clusters.publish(key, nodes(30).agreed().believe(0, 20, Belief::Dead).add(Code::GossipSuspect, {20}).state());
+    EXPECT_THAT(textOf("boardEvidence"),
+                testing::ContainsRegex("app21.*Sees all other nodes.*app1.*Does not see app21"));
 }
 
 TEST_F(BoardCardsTest, OneServerStandsBetweenItsProxyAndItsParts)

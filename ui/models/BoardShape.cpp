@@ -41,7 +41,7 @@ QString islandLabel(const std::vector<TargetId> &island, const BeliefShape &link
     const auto has = [&island](TargetId node) { return std::ranges::count(island, node) > 0; };
     if (island.size() == 1)
         return std::ranges::any_of(links.loners, has) ? BoardShape::tr("Sees no other node")
-                                                      : BoardShape::tr("Seen by no node that it sees");
+                                                      : BoardShape::tr("Sees others, but is not seen");
     const bool lacksOne =
         std::ranges::any_of(links.missing, [&has](const MissingLink &each) { return has(each.from) && has(each.to); });
     return lacksOne ? BoardShape::tr("Not all see each other") : BoardShape::tr("See each other");

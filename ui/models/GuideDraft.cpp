@@ -348,7 +348,7 @@ QString GuideDraft::objection() const
     if (!m_state || m_state->isFirstSweep || isChecking())
         return tr("The first check of this cluster has not finished yet.");
     if (isUpgrade() && !Version::parse(m_request.choices.to))
-        return tr("Enter the version to upgrade to, with all three of its numbers.");
+        return tr("Enter the full version to upgrade to (x.y.z).");
     if (isUpgrade() && !upgrades())
         return m_rules->upgrades.error().message;
     if (reason(PlanReason::Kind::NothingToDo))

@@ -136,7 +136,7 @@ QString RecordedCluster::notice(ClusterKey) const
                                       words::moment(gap.end, m_shown.toLocalTime().date()));
     }
     if (endsEarly())
-        notice += u' ' + tr("The bundle was made later, at %1. The page Bundle says what was wrong then.")
+        notice += u' ' + tr("The bundle was made later, at %1. The Bundle page shows what was wrong then.")
                              .arg(words::fullMoment(m_bundledAt));
     if (m_isPreview)
         notice += u' ' + tr("Until it has been read up to here, older findings such as leaks may be missing.");

@@ -222,7 +222,7 @@ QString UsersModel::summary(bool standsAlone) const
     if (working.isEmpty())
         return !standsAlone                   ? QString()
                : m_isMeasuring && m_isCounted ? tr("Measuring…")
-                                              : tr("No request of a user was seen lately");
+                                              : tr("No recent user requests were seen");
     const Phrases phrases(words::wording().language(), nullptr);
     return unseen.isEmpty()
                ? tr("Working: %1").arg(phrases.list(working, 4))

@@ -3,6 +3,8 @@
 #include "ui/panels/Readings.h"
 #include "cluster/Roles.h"
 #include "health/state/Databases.h"
+#include "health/tracking/BeliefBlocks.h"
+#include "health/wording/Phrases.h"
 #include "ui/models/TileContent.h"
 #include "ui/models/Words.h"
 #include <QJsonArray>
@@ -75,6 +77,38 @@ QString Readings::deliveries(const TargetFacts &facts)
                : tr("From %3: %1 of %2 lost").arg(worst.lost).arg(worst.sent).arg(worst.from);
 }
 
+QString Readings::peersSeen(const ClusterState &state, const Finding &cause, const TargetState &node)
+{
+    if (const auto asked = node.facts.outcomes.find(u"gossip"_s); familyOf(cause.code) == Family::Gossip &&
+                                                                  asked != node.facts.outcomes.end() &&
+                                                                  asked->second.kind == Outcome::Kind::Failed)
+        return tr("Gossip port: %1").arg(words::outcome(asked->second));
+    std::vector<TargetId> missed;
+    std::vector<TargetId> suspected;
+    bool isKnown = false;
+    for (const TargetStatePtr &peer : state.targets) {
+        if (peer->id == node.id || !peer->settings.isNode() || peer->settings.product != node.settings.product)
+            continue;
+        Belief worst = Belief::Seen;
+        for (const BeliefSource source : {BeliefSource::Api, BeliefSource::Gossip}) {
+            const BeliefRow *row = beliefRow(node, source);
+            if (!row || !row->isCurrent || isUndecided(row->belief(peer->id)))
+                continue;
+            isKnown = true;
+            if (isMemberBelief(worst) && row->belief(peer->id) != Belief::Seen)
+                worst = row->belief(peer->id);
+        }
+        if (worst != Belief::Seen)
+            (worst == Belief::Suspected ? suspected : missed).push_back(peer->id);
+    }
+    const Phrases phrases(words::wording().language(), state.file.get());
+    if (!missed.empty())
+        return tr("Does not see %1").arg(phrases.names(missed, 3));
+    if (!suspected.empty())
+        return tr("Suspects %1").arg(phrases.names(suspected, 3));
+    return isKnown ? tr("Sees all other nodes") : QString();
+}
+
 QString Readings::valueOn(const ClusterState &state, const Finding &cause, const TargetState &target)
 {
     switch (cause.code) {
@@ -125,6 +159,8 @@ QString Readings::valueOn(const ClusterState &state, const Finding &cause, const
     case Code::ProxyError:
         return answerOn(cause, target.facts);
     default:
+        if (familyOf(cause.code) == Family::Membership || familyOf(cause.code) == Family::Gossip)
+            return peersSeen(state, cause, target);
         return familyOf(cause.code) == Family::Access || familyOf(cause.code) == Family::Answers
                    ? answerOn(cause, target.facts)
                    : QString();

@@ -22,6 +22,7 @@ private:
     static QString valueOn(const ClusterState &state, const Finding &cause, const TargetState &target);
     static QString component(const Finding &cause, const TargetFacts &facts);
     static QString connections(const ClusterState &state, const TargetState &node);
+    static QString peersSeen(const ClusterState &state, const Finding &cause, const TargetState &node);
     static QString deliveries(const TargetFacts &facts);
 };
 

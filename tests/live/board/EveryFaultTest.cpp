@@ -82,8 +82,7 @@ TEST_P(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
         const Problem problem = diagnosisOf(*state)->problems.at(0);
         for (const PartGroup &group : PartGroup::of(*state)) {
             const PartKind *type = group.parts.front().type;
-            if ((type == problem.part && problem.blamed.empty() && !type->isEach) ||
-                (type->id == u"plugin" && name == "goroutine-leak"))
+            if (type == problem.part && problem.blamed.empty() && !type->isEach)
                 EXPECT_GE(group.state, State::Warning) << qPrintable(group.label);
         }
         EXPECT_THAT(textInSight(card, u"step1"_s), testing::HasSubstr(story.advice.at(0).text.toStdString()));
