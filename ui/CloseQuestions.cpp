@@ -100,12 +100,15 @@ void CloseQuestions::confirmQuit(const std::function<void()> &quit)
 }
 
 /// Only the window's close button asks: a signal or a logout must not wait for an answer.
-bool CloseQuestions::eventFilter(QObject *watched, QEvent *event)
+bool CloseQuestions::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() != QEvent::Close || !event->spontaneous() || qApp->isSavingSession())
         return false;
-    const auto staysOpen = [watched](const QWidget *each) {
-        return each != watched && each->isVisible() && qobject_cast<const MainWindow *>(each);
+    // The window of an opened file goes without asking, so the one with the clusters must not count on it.
+    const auto staysOpen = [this](const QWidget *each) {
+        const auto *other = qobject_cast<const MainWindow *>(each);
+        return other && other != &m_window && other->isVisible() &&
+               (other->parts().opensClusters || !m_parts.opensClusters);
     };
     if (!QApplication::quitOnLastWindowClosed() || std::ranges::any_of(QApplication::topLevelWidgets(), staysOpen) ||
         lossOnQuitting().isEmpty())

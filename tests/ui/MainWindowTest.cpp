@@ -226,11 +226,16 @@ TEST_F(MainWindowTest, QuittingAsksOnlyIfAlertsWouldStop)
     press(Qt::Key_Q, Qt::ControlModifier);
     EXPECT_TRUE(prompts.questions.value(0).startsWith(u"Alerts for chat stop"));
     QApplication::setQuitOnLastWindowClosed(true);
+    MainWindow::Parts parts = window().parts();
+    parts.opensClusters = false;
+    MainWindow ofAFile(parts);
+    ofAFile.show();
     QCloseEvent byButton;
     QSpontaneKeyEvent::setSpontaneous(&byButton);
     qApp->notify(&window(), &byButton);
     EXPECT_FALSE(byButton.isAccepted());
     EXPECT_TRUE(window().isVisible());
+    ofAFile.hide();
     EXPECT_TRUE(window().close()) << "as after a signal";
     EXPECT_EQ(prompts.questions.size(), 2);
 }
