@@ -150,6 +150,13 @@ void Recordings::show(RecordingWindow &made)
     if (isClosed || made.window().isVisible())
         return;
     made.window().show();
+    // Files that were opened before may have changed since, so their new window replaces the old one.
+    const OpenedBundle *bundle = made.window().parts().opened;
+    for (RecordingWindow *each : std::vector(m_windows)) {
+        const OpenedBundle *other = each->window().parts().opened;
+        if (each != &made && bundle && other && other->paths() == bundle->paths())
+            each->window().close();
+    }
     if (made.bar().isVisible())
         made.bar().slider().setFocus();
     Q_EMIT opened(&made);

@@ -51,7 +51,7 @@ public:
     /// Reads the file, then opens a window for it, or shows an error on `asker`. If it is already open, brings its
     /// window to the front.
     void open(const QString &path, MainWindow *asker);
-    /// The same for a bundle, a support packet or logs. If reading takes a while, the window shows the progress.
+    /// Opens a bundle, a support packet or logs. If reading takes a while, the window shows the progress.
     void openBundle(const QStringList &paths, MainWindow *asker);
     const std::vector<RecordingWindow *> &windows() const { return m_windows; }
 

@@ -61,6 +61,13 @@ TEST_F(OpenedBundleTest, ABundleOpensAsTheClusterThatItWas)
     EXPECT_TRUE(clusters.contains(key));
 }
 
+TEST_F(OpenedBundleTest, OpeningItAgainLeavesOneWindow)
+{
+    for (int times = 0; times < 2; ++times)
+        openFile(dataPath(u"released/0.4.0/stored/bundle.zip"_s));
+    EXPECT_EQ(recordings.windows().size(), 1U);
+}
+
 TEST_F(OpenedBundleTest, ListsOnlyWhatTheBoardLacksAndCountsThat)
 {
     openFile(dataPath(u"released/0.4.0/stored/bundle.zip"_s));
