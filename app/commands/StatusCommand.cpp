@@ -79,7 +79,8 @@ void StatusCommand::print()
     QString text;
     for (const Row &row : m_rows) {
         const QJsonValue report = row.error.isEmpty() ? QJsonValue(toReport(*row.check->result())) : QJsonValue();
-        const QString headline = report[u"headline"].toString(row.error);
+        // Only the verdict says what could not be checked.
+        const QString headline = report[row.state() == State::Ok ? u"verdict" : u"headline"].toString(row.error);
         clusters.append(QJsonObject{{u"name"_s, row.name},
                                     {u"state"_s, stateName(row.state())},
                                     {u"headline"_s, headline},

@@ -103,6 +103,7 @@ TEST_F(SavedClusters, StatusHasALineForEachAndExitsWithTheWorst)
     EXPECT_EQ(clusters[0][u"report"][u"problems"][0][u"code"], u"node.unreachable"_s);
     EXPECT_TRUE(clusters[1][u"report"].isNull());
     EXPECT_EQ(clusters[2][u"state"], u"ok"_s);
+    EXPECT_EQ(clusters[2][u"headline"], clusters[2][u"report"][u"verdict"]) << "with what was not checked";
 }
 
 TEST_F(SavedClusters, StatusChecksSideBySide)
