@@ -22274,6 +22274,10 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
         <translation>Übersichten werden 24 Stunden aufbewahrt, daher sehen Sie die Diagramme dieser Zeit.</translation>
     </message>
+    <message>
+        <source>%1 (made up)</source>
+        <translation>%1 (erfunden)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::JsonView</name>

@@ -22274,6 +22274,10 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
         <translation>Los paneles se conservan 24 horas, así que estos son los gráficos de ese momento.</translation>
     </message>
+    <message>
+        <source>%1 (made up)</source>
+        <translation>%1 (ficticio)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::JsonView</name>

@@ -22274,6 +22274,10 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
         <translation>Les tableaux de bord sont conservés 24 heures, voici donc les graphiques de cette période.</translation>
     </message>
+    <message>
+        <source>%1 (made up)</source>
+        <translation>%1 (fictif)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::JsonView</name>

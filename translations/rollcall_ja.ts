@@ -22038,6 +22038,10 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <source>Boards are kept for 24 hours, so these are the charts of that time.</source>
         <translation>ボードの保存期間は 24 時間のため、その時点のグラフを表示しています。</translation>
     </message>
+    <message>
+        <source>%1 (made up)</source>
+        <translation>%1（架空）</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::JsonView</name>

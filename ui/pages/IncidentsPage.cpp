@@ -383,7 +383,9 @@ void IncidentsPage::showSelected()
         button->setEnabled(aroundChosen().has_value());
         button->setVisible(!isSummary && (button == m_open || (history() && (button == m_record || m_offersBundles))));
     }
-    m_headline->setText(isSummary ? m_period->title() : item ? item->row.title : tr("State changes"));
+    const bool isMadeUp = history() && history()->hasSimulatedPast() && !m_period->title().isEmpty();
+    const QString period = isMadeUp ? tr("%1 (made up)").arg(m_period->title()) : m_period->title();
+    m_headline->setText(isSummary ? period : item ? item->row.title : tr("State changes"));
     if (item && item->incident) {
         IncidentCase shown = *item->incident;
         shown.knownUntil = history() ? now() : shown.knownUntil;

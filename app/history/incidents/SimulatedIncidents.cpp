@@ -98,7 +98,7 @@ std::vector<Incident> simulatedIncidents(const ClusterState &state)
     if (activities.contains(u"upload"))
         add({9 * 24h - 75min, 26min, Code::ComponentFailed, {node}, {{u"component"_s, u"filestore"_s}}, u"upload"_s});
     if (activities.contains(u"post") && !file.database.servers.empty())
-        add({21h + 40min,
+        add({27h + 40min, // beyond the time strip, which has no board for it
              6min,
              Code::DatabaseBlocked,
              {file.databaseId(0)},

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/samples/SimulatedPast.h"
 
+#include "cluster/Roles.h"
 #include "health/tracking/UserTraffic.h"
 #include "history/incidents/SimulatedIncidents.h"
 #include "history/samples/ObservationSamples.h"
@@ -165,15 +166,36 @@ double busyPartOf(const QString &metric)
     return metric == figures::Threads || metric == figures::Latency || metric.endsWith(u"_bytes") ? 0.2 : 0;
 }
 
+/// A fault may be at work already, which the past must not show: a node far above its peers had their value.
+double withoutFault(const ClusterState &state, const TargetState &node, const Sample &present)
+{
+    constexpr std::size_t MostPeers = 3;
+    double value = present.value;
+    std::size_t peers = 0;
+    for (const TargetStatePtr &peer : state.targets) {
+        if (peer->id == node.id || !arePeers(peer->settings, node.settings) || ++peers > MostPeers)
+            continue;
+        for (const Sample &other : presentFigures(*peer)) {
+            if (other.key.metric == present.key.metric && other.value > 0 && present.value > 2 * other.value)
+                value = other.value;
+        }
+    }
+    return value;
+}
+
 } // namespace
 
 HistoryExcerpt simulatedPast(const ClusterState &state)
 {
     SimulatedMonth month(state);
     for (const TargetStatePtr &target : state.targets) {
-        for (const Sample &sample : presentFigures(*target)) {
-            if (!figures::isCounter(sample.key.metric))
-                month.addGauge(sample, busyPartOf(sample.key.metric));
+        for (Sample sample : presentFigures(*target)) {
+            if (figures::isCounter(sample.key.metric))
+                continue;
+            const double busy = busyPartOf(sample.key.metric);
+            if (busy > 0 && target->settings.isNode())
+                sample.value = withoutFault(state, *target, sample);
+            month.addGauge(sample, busy);
         }
     }
     HistoryExcerpt past = month.take();

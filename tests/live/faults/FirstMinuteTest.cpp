@@ -81,6 +81,26 @@ TEST(FirstMinute, FaultsOfRareActivitiesStillShow)
     }
 }
 
+TEST(FirstMinute, ALeakAtTheStartIsNotInThePast)
+{
+    WatchedDemo watched(realisticDemo(), false);
+    ASSERT_TRUE(watched.demo.inject(u"goroutine-leak:node2"_s).ok());
+    watched.runUntil(20s, [] { return false; });
+    const ClusterStatePtr state = watched.snapshot();
+    const QTemporaryDir folder;
+    ClusterHistory history(folder.path(), *state->file, watched.clock);
+    bool isStored = false;
+    const Job filling = history.fill(u"test"_s, simulatedPast(*state), [&isStored](bool isDone) { isStored = isDone; });
+    ASSERT_TRUE(waitFor([&isStored] { return isStored; }));
+    const qint64 to = state->utc.toMSecsSinceEpoch();
+    double past = 0;
+    const Job reading =
+        history.series().read({{{u"node2"_s, figures::Goroutines}}, to - HourMs, to, 100},
+                              [&past](SeriesAnswer &&read) { past = read.lines.at(0).points.at(0).mean; });
+    ASSERT_TRUE(waitFor([&past] { return past > 0; }));
+    EXPECT_LT(2 * past, state->target({1}).goroutines.value_or(0));
+}
+
 TEST(FirstMinute, TheMonthIsStoredAndSaysThatItIsMadeUp)
 {
     WatchedDemo watched(realisticDemo(), false);
