@@ -13,6 +13,7 @@
 #include "setup/Recognition.h"
 
 #include <QHostAddress>
+#include <QRegularExpression>
 
 namespace rollcall {
 
@@ -512,9 +513,10 @@ void Discovery::tryCredential(const TypedCredential &credential)
         entry->isBusy = true;
         entry->test = std::make_unique<ConnectionTest>(m_means, single, TargetId{0}, *m_route, true);
         connect(entry->test.get(), &ConnectionTest::changed, this, [this, entry, secret = credential.secret] {
+            static const QRegularExpression OfContainer(u"^[0-9a-f]{12}$"_s); // changes with each new container
             // A secret that comes back as a name must not reach the cluster file.
             if (const QString name = entry->test->hostname().left(100);
-                entry->address.name.isEmpty() && isHost(name) &&
+                entry->address.name.isEmpty() && isHost(name) && !name.contains(OfContainer) &&
                 !entry->test->hostname().toUtf8().contains(secret.reveal()))
                 entry->node.name = name;
             entry->report = entry->test->report();
