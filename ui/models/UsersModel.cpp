@@ -45,7 +45,7 @@ TextTable::Row UsersModel::rowFor(const ActivityState &activity) const
         cells << QString() << words::count(activity.perMinute.value_or(0))
               << tr("%1 %").arg(QLocale().toString(std::round(percent * scale) / scale))
               << (activity.meanMs ? words::latency(*activity.meanMs) : QString());
-    } else if (activity.connections) {
+    } else if (activity.connections && !suffers) {
         cells << tr("%Ln connection(s)", nullptr, int(std::clamp(*activity.connections, 0.0, 1e9)));
     } else if (!suffers && activity.lack == Lack::Proof) {
         cells << (type.parts.isEmpty() ? tr("Only failures show") : tr("Shows only in the logs."));
