@@ -124,7 +124,7 @@ TEST_F(GuideDraftTest, ARefusedPlanCannotBeStarted)
     EXPECT_EQ(headings().front(), u"blockers"_s);
     draft.setVersion(u"the newest"_s);
     EXPECT_FALSE(draft.plan());
-    EXPECT_TRUE(draft.objection().contains(u"10.12.0"_s)) << draft.objection().toStdString();
+    EXPECT_TRUE(draft.objection().contains(u"x.y.z"_s)) << draft.objection().toStdString();
 }
 
 TEST_F(GuideDraftTest, ACheckThatBlocksComesBeforeTheWarnings)
