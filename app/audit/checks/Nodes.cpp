@@ -263,11 +263,13 @@ std::vector<Share> sharesWithoutOne(const AuditInput &input, const std::vector<c
             return facts && facts->*member ? std::optional(static_cast<double>(*(facts->*member))) : std::nullopt;
         };
     };
-    // As on the board. A host's load also counts other programs and what waits for a disk, so it is the second choice.
-    add(
-        QT_TRANSLATE_NOOP("Wording", "processors"),
-        [](const TargetState &node) { return node.facts.traffic ? node.facts.traffic->cores() : std::nullopt; },
-        ofSeries(u"cpu_cores"_s));
+    // As on the board, once a watch has run for a while: the second of a single check tells nothing. A host's load also
+    // counts other programs and what waits for a disk, so it is the second choice.
+    if (input.state().startedAt.secsTo(input.state().utc) >= 60)
+        add(
+            QT_TRANSLATE_NOOP("Wording", "processors"),
+            [](const TargetState &node) { return node.facts.traffic ? node.facts.traffic->cores() : std::nullopt; },
+            ofSeries(u"cpu_cores"_s));
     if (shares.empty())
         add(QT_TRANSLATE_NOOP("Wording", "processors"), host(&HostFacts::load), host(&HostFacts::processors));
     add(QT_TRANSLATE_NOOP("Wording", "database connections"), ofSeries(u"go_sql_in_use_connections"_s),

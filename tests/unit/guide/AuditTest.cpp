@@ -324,8 +324,13 @@ TEST(Audit, TheServersOwnCpuTimeCountsBeforeTheLoadOfItsHost)
         node->facts.traffic = UserTraffic::after(before.get(), metrics, state.at);
         target = node;
     }
-    const std::vector<Check> checks = auditCluster(state, scenario.hostAnswers());
-    const Check &check = *std::ranges::find(checks, u"nodes.capacity"_s, &Check::id);
+    const auto capacityAfter = [&](int seconds) {
+        state.startedAt = state.utc.addSecs(-seconds);
+        const std::vector<Check> checks = auditCluster(state, scenario.hostAnswers());
+        return *std::ranges::find(checks, u"nodes.capacity"_s, &Check::id);
+    };
+    EXPECT_EQ(capacityAfter(2).result, Fail) << "a single check";
+    const Check check = capacityAfter(600);
     EXPECT_EQ(check.result, Check::Result::Pass);
     EXPECT_DOUBLE_EQ(check.evidence[u"withoutOne"][u"processors"].toDouble(), 0.6);
 }
