@@ -48,9 +48,9 @@ TEST(RealServers, EachFaultIsOneIncidentOfItsTrueLength)
 {
     for (const auto &[name, kind, seconds, cause] :
          {std::tuple(u"database-dns"_s, u"outageSeconds"_s, 120, "database"),
-          {u"proxy-cert"_s, u"outageSeconds"_s, 110, "expired certificate"},
+          {u"proxy-cert"_s, u"outageSeconds"_s, 110, "certificate of the proxy had expired"},
           {u"attachments-off"_s, u"degradedSeconds"_s, 150, "because .*EnableFileAttachments"},
-          {u"s3-cert"_s, u"degradedSeconds"_s, 130, "S3 .* certificate"}}) {
+          {u"s3-cert"_s, u"degradedSeconds"_s, 130, "certificate of the S3"}}) {
         SCOPED_TRACE(name.toStdString());
         const QTemporaryDir folder;
         unpackOutage(name, folder);
