@@ -266,7 +266,7 @@ TEST_F(ProxyInspection, TellsWhoseRateLimitRefuses)
 {
     m_file.remove(u"ssh");
     nginx("proxy_pass http://nodes;", "return 429;");
-    expectProblem("The proxy limits", "See who limits");
+    expectProblem("The proxy is rate-limiting", "See who limits");
     nginx("proxy_pass http://nodes;", "add_header X-Ratelimit-Limit 101 always; return 429 'limit exceeded';");
     expectProblem("Mattermost's rate limit", "TrustedProxyIPHeader");
     EXPECT_THAT(m_said, HasSubstr("Some users are refused"));
