@@ -84,7 +84,7 @@ TEST(FirstMinute, FaultsOfRareActivitiesStillShow)
 TEST(FirstMinute, ALeakAtTheStartIsNotInThePast)
 {
     WatchedDemo watched(realisticDemo(), false);
-    ASSERT_TRUE(watched.demo.inject(u"goroutine-leak:node2"_s).ok());
+    ASSERT_TRUE(watched.demo.inject(u"goroutine-leak"_s, u"node2"_s).ok());
     watched.runUntil(20s, [] { return false; });
     const ClusterStatePtr state = watched.snapshot();
     const QTemporaryDir folder;
