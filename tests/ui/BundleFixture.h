@@ -137,9 +137,9 @@ protected:
         }
         return ids.join(u' ').toStdString();
     }
-    std::string pageAfter(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::ControlModifier)
+    std::string pageAfter(Qt::Key pressed, Qt::KeyboardModifiers modifiers = Qt::ControlModifier)
     {
-        QTest::keyClick(&window(), key, modifiers);
+        QTest::keyClick(&window(), pressed, modifiers);
         settle();
         return window().currentPage()->id().toStdString();
     }
