@@ -382,7 +382,7 @@ private:
                                                        "they print."),
                              .isFolded = true,
                              .isJoined = true};
-        constexpr std::size_t Most = 12; // answered ones make room for the next
+        constexpr std::size_t Most = 6; // answered ones make room for the next
         for (const OpenQuestion &question : m_draft.questions(Most + 1))
             section.rows.push_back({.id = question.host,
                                     .commands = {{question.host, question.command}},
