@@ -234,6 +234,8 @@ class Kubelet(contextlib.ExitStack):
                 for port in (8065, 8067):
                     self.running[name].append(socket.create_server((pod['status']['podIP'], port)))
                     spawn(relay, self.running[name][-1], (host, port))
+                # A Service uses a ready pod at once. The built-in proxy would avoid it if it had asked too early.
+                self.tell(f'undrain node{self.running[name][0]}')
                 status = {'conditions': [{'type': 'Ready', 'status': 'True', 'lastTransitionTime': now()}]}
         if status:
             self.call('PATCH', f'{self.pods}/{name}/status', {'status': status})

@@ -50,8 +50,6 @@ class Stage:
         self.configure()
         self.rollcall('trust', '--json')
         self.expect(f'{replicas if replicas > 2 else "Both"} nodes.* healthy', 'ok')
-        # Like nginx, it avoids for ten seconds the nodes that it asked before they had started.
-        wait_for(lambda: '"proxy.error"' not in self.rollcall('check', '--json'), 'the proxy to use the nodes')
 
     def configure(self, **where):
         self.file.write_text(json.dumps(self.cluster | {'kubernetes': self.where | where}))
