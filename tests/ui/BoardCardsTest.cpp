@@ -59,6 +59,15 @@ TEST_F(BoardCardsTest, AmongFiftyNodesTheDeadOneAndAllOthersAreInSight)
     EXPECT_TRUE(child<QLabel>("boardTitle").text().startsWith(u"50 node")) << "not checked is not healthy";
 }
 
+TEST_F(BoardCardsTest, AmongFiftyNodesALeakKeepsItsChart)
+{
+    const ClusterKey key = clusters.add(nodes(50).goroutineLeak(6));
+    settleLayouts();
+    EXPECT_TRUE(view().viewport()->rect().contains(placeOf(key, 6)));
+    EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
+    EXPECT_LT(child<QWidget>("boardUsersCard").height(), theme.unit(10)) << "it has one line";
+}
+
 TEST_F(BoardCardsTest, AFaultMovesNoCardAndNoneOfAFewTiles)
 {
     const ClusterKey key = clusters.add(nodes(3));

@@ -65,7 +65,7 @@ std::vector<LineLabel> lineLabelsOf(const TimePlot &plot, const Colours &colours
 void moveApart(std::vector<LineLabel> &labels, const QRectF &plot, double height)
 {
     std::ranges::stable_sort(labels, {}, &LineLabel::y);
-    double limit = plot.top();
+    double limit = plot.top() + height / 2; // clear of the caption
     for (LineLabel &label : labels) {
         label.y = std::max(label.y, limit);
         limit = label.y + height;

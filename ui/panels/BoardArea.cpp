@@ -17,6 +17,12 @@
 
 namespace rollcall {
 
+namespace {
+
+constexpr int LeastChart = 17; // units
+
+} // namespace
+
 BoardArea::BoardArea(const PageContext &context, BoardModel &model, Page &page)
     : QWidget(&page),
       m_clusters(context.clusters),
@@ -178,11 +184,8 @@ QRect BoardArea::placeCards(const QRect &room)
     if (room.width() >= m_theme.unit(98) && m_view->density() != Density::List) {
         side.setLeft(room.right() + 1 - std::clamp(room.width() * 37 / 100, m_theme.unit(40), m_theme.unit(68)));
         rest.setRight(side.left() - gap - 1);
-        // Many nodes may crowd out a chart that does not tell about the problem.
-        const bool givesWay = m_placedFor != TrendPanel::Relevance::Problem &&
-                              m_clusters.state(m_model.only())->file->nodes.size() > BoardShape::MostNodes;
-        placeTiles(rest.adjusted(0, 0, 0, givesWay ? -m_theme.unit(m_users->applies() ? 8 : 0) : -m_theme.unit(20)),
-                   false);
+        const bool isCrowded = m_clusters.state(m_model.only())->file->nodes.size() > BoardShape::MostNodes;
+        placeTiles(rest.adjusted(0, 0, 0, isCrowded ? -leastFigures(rest) : -m_theme.unit(20)), false);
     } else {
         placeTiles(room.adjusted(0, 0, 0, -std::max(m_theme.unit(25), room.height() * 2 / 5)), false);
         side.setWidth(m_users->applies() || m_placedFor != TrendPanel::Relevance::None ? room.width() * 11 / 20
@@ -197,6 +200,15 @@ QRect BoardArea::placeCards(const QRect &room)
     return rest;
 }
 
+/// The height that many nodes must leave. They may crowd out a chart that does not tell about the problem.
+int BoardArea::leastFigures(const QRect &room) const
+{
+    const int users = m_users->applies() ? m_users->heightFor(m_users->leastForm(), room.width()) + m_theme.gap() : 0;
+    const int chart = m_placedFor == TrendPanel::Relevance::Problem ? m_theme.unit(LeastChart + 3) + m_theme.gap() : 0;
+    const int most = room.height() / 2;
+    return users + chart <= most ? users + chart : std::min(users, most);
+}
+
 /// The users take their least form and the chart the rest, unless there is room for the whole table too. If even that
 /// does not fit, the chart goes: the tiles still show the goroutines.
 void BoardArea::placeFigures(QRect room)
@@ -207,7 +219,7 @@ void BoardArea::placeFigures(QRect room)
     const auto leftBy = [&](Form form) {
         return room.height() - (hasUsers ? m_users->heightFor(form, room.width()) + m_theme.gap() : 0);
     };
-    const int leastChart = m_theme.unit(17);
+    const int leastChart = m_theme.unit(LeastChart);
     Form form = leftBy(Form::Whole) >= 2 * leastChart ? Form::Whole : m_users->leastForm();
     const bool isWanted = m_placedFor != Relevance::None &&
                           (m_placedFor != Relevance::General || !m_users->hasRows() || form == Form::Whole);

@@ -48,6 +48,7 @@ private:
     void placeTiles(const QRect &room, bool fills);
     /// Returns the room that is left for the users and the chart.
     QRect placeCards(const QRect &room);
+    int leastFigures(const QRect &room) const;
     void placeFigures(QRect room);
     void showPart(QWidget *part, bool isShown);
 
