@@ -62,7 +62,9 @@ QStringList rootClauses(const Phrases &phrases, const Problem &problem, bool isS
     QStringList clauses;
     if (problem.part && (problem.blamed.empty() || phrases.file()->nodes.size() == 1))
         clauses += partCause(phrases, problem.cause());
-    if (const std::optional<Finding> logged = leadingLog(*phrases.file(), problem)) {
+    // A repeated error is only the evidence for what happened to the part.
+    if (const std::optional<Finding> logged = leadingLog(*phrases.file(), problem);
+        logged && (clauses.value(0).isEmpty() || logged->code != Code::LogRepeatedError)) {
         clauses = ownClauses(phrases, {*logged, logged->targets}, isShort);
         // The log is about the past, but what matters most is that the node is still away.
         if (logged->code == Code::LogEndedSuddenly && problem.cause().code == Code::NodeUnreachable &&

@@ -39,6 +39,15 @@ TEST(Faults, TheLogsShowADeadMailServer)
     EXPECT_EQ(problems[0][u"nodes"].toArray(), QJsonArray());
 }
 
+TEST(Faults, OneServerNamesItsDeadFileStoreAsAClusterDoes)
+{
+    VirtualDemo demo(u"s3-down"_s, {.product = u"mattermost-free"_s});
+    VirtualCommand check(demo, {u"check"_s, u"--logs"_s, u"--json"_s});
+    ASSERT_EQ(check.status(), 2);
+    EXPECT_THAT(check.json().value(u"headline").toString().toStdString(),
+                testing::HasSubstr("the S3 file store at s3.example.com refuses connections"));
+}
+
 TEST(Faults, OneNodeAndItsBundleNameASlowActivity)
 {
     VirtualDemo demo(u"plugin-slow"_s, {.nodes = 1});
