@@ -236,6 +236,20 @@ TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     EXPECT_TRUE(waitFor([this] { return text("incidentDetails").find("app2") != std::string::npos; }));
 }
 
+TEST_F(ShellTest, TheBoardNamesANodeThatNoOtherCanReplace)
+{
+    ASSERT_TRUE(waitFor([this] { return text("whatHappened").find("If a node fails") != std::string::npos; }));
+    EXPECT_THAT(text("whatHappened"), testing::Not(HasSubstr("No other node")));
+    whole.window.reset();
+    ClusterFixture &fixture = whole.clusters.fixture(whole.key);
+    fixture.file.nodes[2].product = fixture.target(2).settings.product = u"generic"_s;
+    fixture.file.nodes[2].name = fixture.target(2).settings.name = u"wiki"_s;
+    whole.clusters.publish(whole.key);
+    EXPECT_TRUE(waitFor([this] {
+        return text("whatHappened").find("No other node does the job of wiki\n") != std::string::npos;
+    })) << text("whatHappened");
+}
+
 TEST_F(ShellTest, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
 {
     whole.maker.pause(8h);

@@ -32,7 +32,7 @@ static std::vector<TargetId> loneNodes(const ClusterState &state)
     std::vector<TargetId> lone;
     for (const TargetStatePtr &node : state.targets) {
         const auto replaces = [&node](const TargetStatePtr &other) {
-            return other != node && other->settings.isNode() && arePeers(other->settings, node->settings);
+            return other != node && other->settings.isNode() && standsIn(other->settings, node->settings);
         };
         if (node->settings.isNode() && !nodeRole(node->settings).isWatchedOnly &&
             std::ranges::none_of(state.targets, replaces))
