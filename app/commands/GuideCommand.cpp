@@ -113,9 +113,7 @@ QString versionAdvice(const ClusterState &state, const UpgradeData &data)
     if (const auto best = std::ranges::find_if(offers, &VersionOffer::isRecommended); best != offers.end())
         return u"this cluster runs %1; for the recommended version, add --to %2"_s.arg(running->toString(),
                                                                                        best->release.latest.toString());
-    const auto next = std::ranges::find_if(
-        data.patches, [&running](const Version &each) { return *running < each && !running->isSameRelease(each); });
-    if (data.releases.empty() && next != data.patches.end())
+    if (const std::optional<Version> next = nextRelease(data, *running))
         return u"this cluster runs %1; for the next release, add --to %2"_s.arg(running->toString(), next->toString());
     return u"this cluster runs %1, and Rollcall knows no later version that it recommends"_s.arg(running->toString());
 }

@@ -25,17 +25,6 @@ bool isReplicaServer(const TargetState &server)
     return status ? status->isReplica : server.facts.databaseTrail.wasReplica.value_or(false);
 }
 
-/// Absent if the node has no current list. Where its two lists disagree, the worse news counts.
-std::optional<bool> seesPeer(const TargetState &node, TargetId peer)
-{
-    std::optional<bool> sees;
-    for (const BeliefSource source : {BeliefSource::Api, BeliefSource::Gossip}) {
-        if (const BeliefRow *row = beliefRow(node, source); row && row->isCurrent && !isUndecided(row->belief(peer)))
-            sees = sees.value_or(true) && isMemberBelief(row->belief(peer));
-    }
-    return sees;
-}
-
 QString islandLabel(const std::vector<TargetId> &island, const BeliefShape &links)
 {
     const auto has = [&island](TargetId node) { return std::ranges::count(island, node) > 0; };
@@ -54,13 +43,15 @@ void addIslands(BoardShape &shape, const BoardModel &model, BeliefBlock block)
     const std::vector<TargetId> all = block.nodes;
     std::erase_if(block.nodes, [&](TargetId node) {
         return !state.target(node).facts.reachability.isLive() || std::ranges::any_of(all, [&](TargetId peer) {
-            return peer != node && !seesPeer(state.target(node), peer).has_value();
+            return peer != node && !beliefOf(state.target(node), peer);
         });
     });
     if (block.nodes.size() < 2 || state.isPaused || state.isOffline)
         return;
-    const BeliefShape links = shapeOf(
-        block.nodes, [&state](TargetId from, TargetId to) { return seesPeer(state.target(from), to).value_or(false); });
+    const BeliefShape links = shapeOf(block.nodes, [&state](TargetId from, TargetId to) {
+        const std::optional<Belief> belief = beliefOf(state.target(from), to);
+        return belief && isMemberBelief(*belief);
+    });
     const int group = int(shape.islands.size());
     for (const std::vector<TargetId> &members : links.islands) {
         BoardShape::Island island{.names = {}, .label = islandLabel(members, links), .group = group};

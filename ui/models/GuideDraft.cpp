@@ -116,13 +116,8 @@ std::optional<Version> GuideDraft::likelyVersion() const
 {
     if (m_halfDone || !upgrades())
         return m_halfDone;
-    if (upgrades()->releases.empty()) { // the next release is within reach with or without downtime
-        const std::vector<Version> &patches = upgrades()->patches;
-        const auto next = std::ranges::find_if(patches, [this](const Version &each) {
-            return m_running && *m_running < each && !m_running->isSameRelease(each);
-        });
-        return next == patches.end() ? std::nullopt : std::optional(*next);
-    }
+    if (upgrades()->releases.empty())
+        return m_running ? nextRelease(*upgrades(), *m_running) : std::nullopt;
     if (const auto tried = m_request.trial ? Version::parse(m_request.trial->release) : std::nullopt; tried > m_running)
         return tried;
     const std::vector<VersionOffer> known = offers();

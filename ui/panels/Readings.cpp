@@ -89,16 +89,9 @@ QString Readings::peersSeen(const ClusterState &state, const Finding &cause, con
     for (const TargetStatePtr &peer : state.targets) {
         if (peer->id == node.id || !peer->settings.isNode() || peer->settings.product != node.settings.product)
             continue;
-        Belief worst = Belief::Seen;
-        for (const BeliefSource source : {BeliefSource::Api, BeliefSource::Gossip}) {
-            const BeliefRow *row = beliefRow(node, source);
-            if (!row || !row->isCurrent || isUndecided(row->belief(peer->id)))
-                continue;
-            isKnown = true;
-            if (isMemberBelief(worst) && row->belief(peer->id) != Belief::Seen)
-                worst = row->belief(peer->id);
-        }
-        if (worst != Belief::Seen)
+        const std::optional<Belief> worst = beliefOf(node, peer->id);
+        isKnown = isKnown || worst;
+        if (worst && worst != Belief::Seen)
             (worst == Belief::Suspected ? suspected : missed).push_back(peer->id);
     }
     const Phrases phrases(words::wording().language(), state.file.get());

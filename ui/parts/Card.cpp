@@ -67,11 +67,6 @@ void Card::addHeadWidget(QWidget *widget)
     arrange();
 }
 
-void Card::addLeadWidget(QWidget *widget)
-{
-    m_head->insertWidget(0, widget);
-}
-
 void Card::setFlush(bool isFlush)
 {
     m_isFlush = isFlush;

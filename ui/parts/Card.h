@@ -32,8 +32,6 @@ public:
     void setCaption(const QString &caption);
     /// At the right, after the earlier ones.
     void addHeadWidget(QWidget *widget);
-    /// At the left, before the title.
-    void addLeadWidget(QWidget *widget);
     /// Takes all height below the head; end it with a stretch to keep the content at the top.
     QVBoxLayout *body() const { return m_body; }
     /// For tables and lists: the body comes within 6 px of the outline, so that the text of cells lines up with the

@@ -41,4 +41,11 @@ std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &
     return offers;
 }
 
+std::optional<Version> nextRelease(const UpgradeData &data, const Version &running)
+{
+    const auto next = std::ranges::find_if(
+        data.patches, [&running](const Version &each) { return running < each && !running.isSameRelease(each); });
+    return !data.releases.empty() || next == data.patches.end() ? std::nullopt : std::optional(*next);
+}
+
 } // namespace rollcall

@@ -32,5 +32,8 @@ struct VersionOffer
 std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &running, const QDate &today,
                                         const Wording &wording = Wording(),
                                         const std::vector<PastRollback> &rollbacks = {});
+/// For products whose data has no support dates: the release after the running one, which is within reach with or
+/// without downtime.
+std::optional<Version> nextRelease(const UpgradeData &data, const Version &running);
 
 } // namespace rollcall

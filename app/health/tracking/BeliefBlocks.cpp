@@ -92,6 +92,19 @@ const BeliefRow *beliefRow(const TargetState &target, BeliefSource source)
     return row ? &*row : nullptr;
 }
 
+std::optional<Belief> beliefOf(const TargetState &node, TargetId peer)
+{
+    std::optional<Belief> worst;
+    for (const BeliefSource source : {BeliefSource::Api, BeliefSource::Gossip}) {
+        const BeliefRow *row = beliefRow(node, source);
+        if (!row || !row->isCurrent || isUndecided(row->belief(peer)))
+            continue;
+        if (!worst || (isMemberBelief(*worst) && row->belief(peer) != Belief::Seen))
+            worst = row->belief(peer);
+    }
+    return worst;
+}
+
 std::vector<BeliefBlock> beliefBlocks(const ClusterState &state)
 {
     std::vector<BeliefBlock> blocks;

@@ -27,6 +27,8 @@ std::vector<TargetId> listingNodes(const ClusterState &state);
 
 /// The last list read from that source; null if there was none.
 const BeliefRow *beliefRow(const TargetState &target, BeliefSource source);
+/// What the node's current lists say of a peer; where they disagree, the worse news. Absent if neither decides.
+std::optional<Belief> beliefOf(const TargetState &node, TargetId peer);
 
 /// Why a node's list is currently unknown.
 enum class BeliefGap {
