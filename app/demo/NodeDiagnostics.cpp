@@ -60,7 +60,8 @@ QByteArray NodeDiagnostics::ownLog() const
                     .databases = m_world.databases,
                     .gossipErrors = m_node.layer().gossipErrors(),
                     .leastBytes = m_world.logBytes,
-                    .seed = unsigned(m_node.index())};
+                    .seed = unsigned(m_node.index()),
+                    .isFree = m_world.isFree};
     for (const auto &[trouble, since] : m_node.troubles())
         story.troubles.push_back({trouble, utcOf(since), now});
     for (const auto &[trouble, span] : m_node.mended())

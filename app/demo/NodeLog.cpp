@@ -90,10 +90,12 @@ void writeStart(Writer &log, const NodeStory &story)
     log.write(start, "info", "app/server.go:245", "Server is initializing...", R"("go_version":"go1.22.6")");
     log.write(start.addMSecs(12), "info", "sqlstore/store.go:282", "Pinging SQL", R"("database":"master")");
     log.write(start.addMSecs(840), "info", "app/server.go:431",
-              "Current version is " + story.release.version() + " (enterprise)");
-    log.write(start.addMSecs(1210), "info", "cluster/cluster.go:118", "Starting clustering on " + story.hostname);
-    log.write(start.addMSecs(1630), "info", "app/server.go:454",
-              "Cluster leader changed. Determining if job schedulers should be running:", R"("isLeader":false)");
+              "Current version is " + story.release.version() + (story.isFree ? " (team)" : " (enterprise)"));
+    if (!story.isFree) {
+        log.write(start.addMSecs(1210), "info", "cluster/cluster.go:118", "Starting clustering on " + story.hostname);
+        log.write(start.addMSecs(1630), "info", "app/server.go:454",
+                  "Cluster leader changed. Determining if job schedulers should be running:", R"("isLeader":false)");
+    }
     log.write(start.addMSecs(2400), "info", "app/server.go:702", "Starting Server...");
     log.write(start.addMSecs(2410), "info", "app/server.go:776", "Server is listening on " + story.address,
               "\"address\":\"" + story.address + "\"");

@@ -32,6 +32,7 @@ struct NodeStory
     std::vector<std::pair<QByteArray, QDateTime>> gossipErrors = {};
     qint64 leastBytes = 0; ///< filled with requests up to this size
     unsigned seed = 0;
+    bool isFree = false; ///< the Team Edition, which has no cluster
 };
 
 /// The lines of the log file, oldest first, as a Mattermost server of that version writes them.
