@@ -8,6 +8,7 @@
 #include "ui/models/GuideDraft.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/setup/page/SetupProgress.h"
+#include "ui/shell/Shell.h"
 #include "watch/LogTails.h"
 
 #include <QCheckBox>
@@ -126,6 +127,13 @@ TEST_F(SetupPageTest, FromAnAddressToATestedAlertInAtMost25Actions)
     EXPECT_TRUE(awaitedHostAgreements(saved(), agreements).empty());
     for (const QByteArray &secret : {"own-choice"_ba, "own-hook"_ba, contentOf(served.token->name)})
         EXPECT_FALSE(contentOf(path).contains(secret));
+}
+
+TEST_F(SetupPageTest, ALinkOpensItsRow)
+{
+    openFile();
+    window.shell().go({.page = u"setup"_s, .cluster = window.currentCluster(), .search = u"metrics"_s});
+    EXPECT_TRUE(test::waitFor([this] { return row(u"metrics"_s).form() != nullptr; }));
 }
 
 TEST_F(SetupPageTest, AFreeServerGetsItsCanaryAndAccessLogFromItsPublicAddress)
