@@ -145,7 +145,7 @@ rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health
 rollcall_test(live_access live/access PRECOMPILED rollcall_test_health
               LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
 rollcall_test(live_users live/users LIBRARIES rollcall_commands rollcall_test_net)
-rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state)
+rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Test)
 # The guide of the command beside that of the window.
 target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)
 if(TARGET live_secrets)

@@ -14,6 +14,7 @@ set(live_setup_root "*")
 # These are about sheer size, and take minutes under sanitizers.
 set(live_faults_large "Twelve/*")
 set(live_users_large "CountedOutage.*:Graded.*WithACanary:Graded.*WithItsAccessLog:Doubt.AQuiet*:NoOutage.*:OneIncident.A*:OneIncident.Mail*:OneIncident.Stays*")
+set(live_board_large "BundledBoard.ShowsEveryFault*")
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(unit_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")

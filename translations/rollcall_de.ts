@@ -23865,6 +23865,10 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>Das Bundle wurde später erstellt (%1). Die Seite Bundle zeigt, was zu dieser Zeit nicht stimmte.</translation>
     </message>
+    <message>
+        <source>Recording of %1, not live. It holds only one moment: %2.</source>
+        <translation>Aufzeichnung von %1, nicht live. Sie enthält nur einen Zeitpunkt: %2.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderCopy</name>

@@ -23865,6 +23865,10 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>El paquete se creó más tarde (%1). La página Paquete indica qué fallaba entonces.</translation>
     </message>
+    <message>
+        <source>Recording of %1, not live. It holds only one moment: %2.</source>
+        <translation>Grabación de %1, no en vivo. Solo contiene un momento: %2.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderCopy</name>

@@ -23865,6 +23865,10 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>Le diagnostic a été créé plus tard (%1). La page Diagnostic indique ce qui n’allait pas à ce moment-là.</translation>
     </message>
+    <message>
+        <source>Recording of %1, not live. It holds only one moment: %2.</source>
+        <translation>Enregistrement de %1, en différé. Il ne contient qu’un seul instant&#xa0;: %2.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderCopy</name>

@@ -23625,6 +23625,10 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <source>The bundle was made later, at %1. The Bundle page shows what was wrong then.</source>
         <translation>バンドルはこれより後（%1）に作成されました。その時点の問題は「バンドル」ページで確認できます。</translation>
     </message>
+    <message>
+        <source>Recording of %1, not live. It holds only one moment: %2.</source>
+        <translation>%1の記録です（ライブではありません）。記録されているのは%2の時点のみです。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderCopy</name>

@@ -109,8 +109,12 @@ void Recordings::loadRecordingOf(RecordingWindow &made)
         recording.setBundledAt(bundle.judgement().at);
         recording.toEnd();
         const auto arrived = [this, &made, &bundle] {
-            // A board from before the outage would hide it.
-            if (!made.recording().endsEarly() || bundle.judgement().state != State::Critical)
+            // A board from before the outage would hide it. So would one of a single round, which has read no logs.
+            const RecordedCluster &board = made.recording();
+            const State ofFiles = bundle.judgement().state;
+            const bool hides = (board.endsEarly() && ofFiles == State::Critical) ||
+                               (board.isOneMoment() && ofFiles >= State::Warning && ofFiles > board.state({})->state);
+            if (!hides)
                 made.window().shell().reset();
             show(made);
         };

@@ -173,6 +173,7 @@ Result<void> BundleCommand::startCollecting()
 {
     Watch::Options options;
     options.isOneRound = true;
+    options.history = &m_round;
     Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
     if (!engine.ok())
         return engine.error();
@@ -209,6 +210,7 @@ void BundleCommand::begin()
         means.journals = journals::usualFolder();
     m_hosts = std::make_unique<SshAccess>(m_engine->clock(), agreedCommands(m_engine->agreements()));
     means.hosts = m_hosts.get();
+    means.round = &m_round;
     m_job = std::make_unique<CollectJob>(m_engine->watch().bundleSource(), options, means);
     connect(m_job.get(), &BundleJob::changed, this, &BundleCommand::proceed);
     m_job->collect();

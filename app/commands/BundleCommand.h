@@ -6,6 +6,7 @@
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
+#include "history/recording/RecordedRound.h"
 #include "host/HostAccess.h"
 #include "platform/SystemClock.h"
 #include "redaction/RedactionStream.h"
@@ -57,6 +58,7 @@ private:
     Invocation m_invocation;
     Wish m_wish;
     Terminal m_terminal;
+    RecordedRound m_round;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
     std::unique_ptr<HostAccess> m_hosts;

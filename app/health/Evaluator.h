@@ -58,6 +58,7 @@ public:
         bool confirmViews = true; ///< false with `--no-retry`: lists are not read again, no split is reported
         /// No regular runs follow: what a second reading settles (counters, who the nodes are) is asked for at once.
         bool isOneRound = false;
+        bool areViewsFinal = false; ///< a finished round is replayed, which has read differing lists again
     };
 
     explicit Evaluator(ClusterFile file, Options options);

@@ -357,7 +357,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
 /// Whether a finding counts already. Member lists differ for seconds after every change, so they are read again first.
 bool Evaluator::Private::isConfirmed(const ProposedFinding &proposed)
 {
-    if (proposed.toConfirm.empty())
+    if (proposed.toConfirm.empty() || options.areViewsFinal)
         return true;
     if (!options.confirmViews)
         return proposed.finding.code != Code::ClusterSplit;

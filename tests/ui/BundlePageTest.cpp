@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/BundlePage.h"
-#include "BundleFixture.h"
+#include "support/BundleFixture.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "BundleFixture.h"
 #include "bundle/archive/OpenedFiles.h"
+#include "support/BundleFixture.h"
 #include "support/Places.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/NoticeBar.h"

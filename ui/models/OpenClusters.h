@@ -43,6 +43,8 @@ public:
     /// Whether this is a recording or the past of a live cluster. Then the time is the selected moment, and nothing can
     /// be changed.
     virtual bool isRecorded() const { return false; }
+    /// Whether this is a recording without a past, such as that of a bundle of a cluster that nobody watched.
+    virtual bool isOneMoment() const { return false; }
     /// Why the cluster cannot be probed or paused, as a message for the user; empty if it can.
     virtual QString whyNotAsked(ClusterKey) const { return {}; }
     /// One line for each secret that could not be read, without its value.

@@ -128,7 +128,9 @@ std::vector<ClusterKey> RecordedCluster::keys() const
 QString RecordedCluster::notice(ClusterKey) const
 {
     QString notice =
-        tr("Recording of %1, not live. You see the board as it was at the moment chosen below.").arg(name());
+        isOneMoment()
+            ? tr("Recording of %1, not live. It holds only one moment: %2.").arg(name(), words::fullMoment(m_shown))
+            : tr("Recording of %1, not live. You see the board as it was at the moment chosen below.").arg(name());
     for (const RecordingGap &gap : m_outline.gaps) {
         if (m_shown > gap.begin && m_shown < gap.end)
             notice += u' ' + tr("Nothing was recorded from %1 to %2.")

@@ -42,6 +42,7 @@ public:
     QString notice(ClusterKey) const override;
     QString caption() const override;
     bool isRecorded() const override { return true; }
+    bool isOneMoment() const override { return m_outline.begin == m_outline.end; }
     QString whyNotAsked(ClusterKey) const override;
     QStringList secretErrors(ClusterKey) const override { return {}; }
     std::vector<ShownAnswer> lastAnswers(ClusterKey key, TargetId target) const override;

@@ -35,6 +35,7 @@ public:
 
     QString id() const override { return QStringLiteral("incidents"); }
     QString title() const override { return tr("Incidents"); }
+    bool appliesTo(const ClusterState &) const override { return !m_clusters.isOneMoment(); }
     QString keywords() const override { return tr("what happened, alerts, outages, history, log, acknowledge"); }
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void reveal(const Link &link) override;

@@ -322,7 +322,7 @@ void Shell::refresh()
     m_header->setStep(position, step);
     m_header->setVisible(showsFiles || current.isValid());
     // While the header shows the past, the strip is the way back on every page.
-    const bool isTimed = currentPage()->follows(m_timeline) || m_timeline.isRewound();
+    const bool isTimed = (currentPage()->follows(m_timeline) && !m_timeline.isOneMoment()) || m_timeline.isRewound();
     m_time->setVisible(!showsFiles && isTimed && m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
     m_frame->setVisible(m_timeline.isRewound());
     if (showsFiles) {

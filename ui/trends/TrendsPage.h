@@ -28,6 +28,7 @@ public:
 
     QString id() const override { return QStringLiteral("trends"); }
     QString title() const override { return tr("Trends"); }
+    bool appliesTo(const ClusterState &) const override { return !m_clusters.isOneMoment(); }
     QString keywords() const override
     {
         return tr("goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold");

@@ -112,7 +112,8 @@ CollectJob::CollectJob(std::unique_ptr<BundleSource> source, BundleOptions optio
                                              .temporary = m_means.folder,
                                              .from = m_options.from,
                                              .to = m_options.to,
-                                             .mostBytes = qint64(double(m_options.mostBytes) * ShareOfHistory)}));
+                                             .mostBytes = qint64(double(m_options.mostBytes) * ShareOfHistory),
+                                             .round = m_means.round}));
     if (m_source->prometheus()) {
         HistoryTask span;
         span.from = m_options.from;

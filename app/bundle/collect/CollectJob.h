@@ -14,6 +14,7 @@
 namespace rollcall {
 
 class HostAccess;
+class RecordedRound;
 
 /// What a bundle needs besides the cluster's watch.
 struct BundleMeans
@@ -25,6 +26,8 @@ struct BundleMeans
     QString journals = {}; ///< folder of the guide's journals; empty: none are added
     /// Runs the read-only commands on the nodes' machines; must outlive the job. Null: none are run.
     HostAccess *hosts = nullptr;
+    /// Observes the watch, if that makes a single round; must outlive the job.
+    const RecordedRound *round = nullptr;
 };
 
 /// Makes a bundle of one cluster. All parts are collected at the same time; then the files are judged.

@@ -3,6 +3,7 @@
 #include "bundle/collect/HistoryCollector.h"
 
 #include "bundle/collect/HistoryFiles.h"
+#include "history/recording/RecordedRound.h"
 #include "platform/BackgroundTask.h"
 
 namespace rollcall {
@@ -51,6 +52,8 @@ HistoryTask HistoryCollector::task() const
     task.to = m_options.to.isValid() ? m_options.to : state->utc;
     task.mostBytes = m_options.mostBytes;
     task.lastKnown = m_source.lastKnown();
+    if (m_options.round != nullptr && m_hasBegun)
+        task.round = std::make_shared<const RecordedRound>(*m_options.round);
     task.staging = m_staging;
     task.isCancelled = m_isCancelled;
     for (const TargetStatePtr &target : state->targets) {

@@ -11,6 +11,7 @@
 namespace rollcall {
 
 struct HistoryTask;
+class RecordedRound;
 
 /// Takes what this computer knows of the cluster's past: trends, incidents, the recorded answers, and the journals of
 /// guided procedures. Reads them on another thread. Of nodes that do not answer now, it adds what was last known.
@@ -26,7 +27,8 @@ public:
         QString temporary; ///< where the recording is prepared
         QDateTime from;
         QDateTime to;
-        qint64 mostBytes = 0; ///< of the recording
+        qint64 mostBytes = 0;                 ///< of the recording
+        const RecordedRound *round = nullptr; ///< see BundleMeans
     };
 
     HistoryCollector(BundleSource &source, Options options, QObject *parent = nullptr);

@@ -6,6 +6,7 @@
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
 #include "history/StoredHistory.h"
+#include "history/recording/RecordedRound.h"
 #include "history/recording/RecordingExport.h"
 #include "history/recording/RecordingRedaction.h"
 #include "incidents/IncidentJson.h"
@@ -83,7 +84,7 @@ void addIncidents(const HistoryTask &task)
 }
 
 /// Copies the recording, as much of its end as fits. Empty if there is none.
-QString exportFitting(const HistoryTask &task, const PrivateFolder &folder, QString &reason)
+QString exportFitting(const HistoryTask &task, const PrivateFolder &folder, qint64 mostBytes, QString &reason)
 {
     QString path = folder.filePath(u"recording"_s);
     const QString recording = storedhistory::recordingIn(task.folder);
@@ -98,20 +99,31 @@ QString exportFitting(const HistoryTask &task, const PrivateFolder &folder, QStr
             return {};
         }
         const qint64 size = QFileInfo(path).size();
-        if (size <= task.mostBytes)
+        if (size <= mostBytes)
             return path;
         reason = u"only the newest part, to keep the size limit"_s;
         const qint64 span = std::min(to - from, Day);
-        from = to - qint64(double(span) * 0.8 * double(task.mostBytes) / double(size));
+        from = to - qint64(double(span) * 0.8 * double(mostBytes) / double(size));
     }
     reason = *task.isCancelled ? u"cancelled"_s : u"too large for the size limit"_s;
     return {};
 }
 
-void addRecording(const HistoryTask &task, QString &path, const PrivateFolder &folder)
+/// The bundle's own round as a recording. Empty if there is none, or it does not fit.
+QString recordRound(const HistoryTask &task, const PrivateFolder &folder, QString &reason)
 {
-    QString reason;
-    path = exportFitting(task, folder, reason);
+    if (!task.round || task.staging->mode() == RedactionMode::Identities)
+        return {};
+    QString path = folder.filePath(u"round"_s);
+    const Result<void> written = task.round->appendTo(path);
+    if (written && QFileInfo(path).size() <= task.mostBytes)
+        return path;
+    reason = written ? u"too large for the size limit"_s : written.error().message;
+    return {};
+}
+
+void addRecording(const HistoryTask &task, QString &path, QString reason)
+{
     const BundleFile description = describe(u"recording/recording.rollcall"_s);
     if (!path.isEmpty()) {
         if (const Result<void> redacted = redactRecording(path, task.staging->redaction()); !redacted) {
@@ -258,21 +270,37 @@ qint64 addHistory(const HistoryTask &task)
 {
     if (!task.journals.isEmpty())
         addJournals(task);
-    QString recording;
-    std::unique_ptr<PrivateFolder> folder;
     if (task.folder.isEmpty()) {
         addMissing(*task.staging, describe(u"history/trends.csv"_s),
                    u"this cluster was not watched in the window on this computer"_s);
     } else {
         addTrends(task);
         addIncidents(task);
-        auto made = PrivateFolder::make(task.temporary, u".rollcall-recording"_s);
-        if (made) {
-            folder = std::move(made).value();
-            addRecording(task, recording, *folder);
-        }
     }
-    addLastKnown(task, recording, folder.get());
+    const auto made = PrivateFolder::make(task.temporary, u".rollcall-recording"_s);
+    if (!made) {
+        addLastKnown(task, {}, nullptr);
+        return 0;
+    }
+    const PrivateFolder &folder = *made.value();
+    QString reason;
+    const QString round = recordRound(task, folder, reason);
+    QString recording;
+    if (!task.folder.isEmpty()) {
+        reason.clear();
+        recording = exportFitting(task, folder, task.mostBytes - QFileInfo(round).size(), reason);
+    }
+    addLastKnown(task, recording, task.folder.isEmpty() ? nullptr : &folder);
+    // The board ends with what the bundle saw, also if nobody was watching.
+    if (!round.isEmpty() && recording.isEmpty()) {
+        recording = round;
+        if (!reason.isEmpty())
+            reason.prepend(u"only the moment of the bundle: "_s);
+    } else if (!round.isEmpty() && task.round->isNewsTo(recording) && !task.round->appendTo(recording)) {
+        reason = u"without the moment of the bundle, which could not be written"_s;
+    }
+    if (!recording.isEmpty() || !reason.isEmpty())
+        addRecording(task, recording, reason);
     return QFileInfo(recording).size();
 }
 

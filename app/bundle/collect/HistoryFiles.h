@@ -10,6 +10,8 @@
 
 namespace rollcall {
 
+class RecordedRound;
+
 /// What is taken from the history, and for whom. Owns everything, because it is used on another thread.
 struct HistoryTask
 {
@@ -22,6 +24,7 @@ struct HistoryTask
     QStringList silentNodes; ///< those that do not answer now
     qint64 mostBytes = 0;    ///< of the recording
     BundleSource::LastKnown lastKnown = nullptr;
+    std::shared_ptr<const RecordedRound> round; ///< what the bundle itself saw; may be null
     std::shared_ptr<Staging> staging;
     std::shared_ptr<const std::atomic<bool>> isCancelled;
 };

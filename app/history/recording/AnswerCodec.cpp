@@ -119,6 +119,19 @@ GossipFact gossipFrom(MapReader &in)
 
 } // namespace
 
+RecordedAnswer recorded(const Answer &answer, const Observation &observation, const QString &target)
+{
+    RecordedAnswer made{
+        .target = target, .probe = answer.spec->id, .isAuthorized = observation.spec->isAuthorized, .answer = answer};
+    for (const Fact &fact : observation.facts) {
+        if (const auto *gossip = std::get_if<GossipFact>(&fact)) {
+            made.gossip = *gossip;
+            made.isPointless = observation.isPointless;
+        }
+    }
+    return made;
+}
+
 QByteArray toBytes(const RecordedAnswer &recorded, TimePoint epoch)
 {
     MapWriter out;

@@ -5,6 +5,7 @@
 #include "base/Result.h"
 #include "health/state/Observation.h"
 #include "probe/ProbeResult.h"
+#include "probe/ProbeSpec.h"
 
 namespace rollcall {
 
@@ -20,6 +21,8 @@ struct RecordedAnswer
     std::optional<GossipFact> gossip = {};
     bool isPointless = false; ///< Observation::isPointless, for `gossip`
 };
+
+RecordedAnswer recorded(const Answer &answer, const Observation &observation, const QString &target);
 
 /// CBOR of everything except body and certificate. Monotonic times are nanoseconds since `epoch`.
 QByteArray toBytes(const RecordedAnswer &recorded, TimePoint epoch);

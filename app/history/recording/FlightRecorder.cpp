@@ -181,15 +181,7 @@ Result<void> FlightRecorder::prepare(const QString &path)
 
 void FlightRecorder::answered(const Answer &answer, const Observation &observation, const QString &target)
 {
-    RecordedAnswer recorded{
-        .target = target, .probe = answer.spec->id, .isAuthorized = observation.spec->isAuthorized, .answer = answer};
-    for (const Fact &fact : observation.facts) {
-        if (const auto *gossip = std::get_if<GossipFact>(&fact)) {
-            recorded.gossip = *gossip;
-            recorded.isPointless = observation.isPointless;
-        }
-    }
-    push({.answer = std::move(recorded), .observation = {}, .state = {}, .past = {}});
+    push({.answer = recorded(answer, observation, target), .observation = {}, .state = {}, .past = {}});
 }
 
 void FlightRecorder::observed(const Observation &observation, const QDateTime &, const QString &target)

@@ -279,7 +279,7 @@ void RecordingFile::suffer(const QSqlError &error)
 
 bool RecordingFile::write(const RecordedItem &item)
 {
-    return item.state    ? writeState(*item.state)
+    return item.state    ? writeState(*item.state, item.flags)
            : item.answer ? writeAnswer(*item.answer)
            : item.past   ? writePast(*item.past)
                          : writeObservation(*item.observation);
@@ -430,7 +430,7 @@ bool RecordingFile::writePast(const RecordedBaseline &recorded)
         {m_session, recorded.utc.toMSecsSinceEpoch(), recorded.target, content->content, content->base, qint64(0)});
 }
 
-bool RecordingFile::writeState(const ClusterState &state)
+bool RecordingFile::writeState(const ClusterState &state, int flags)
 {
     const qint64 utc = state.utc.toMSecsSinceEpoch();
     QSqlQuery query(m_database->connection());
@@ -447,8 +447,7 @@ bool RecordingFile::writeState(const ClusterState &state)
     // A replay lacks the answers from before a takeover, so it must not judge until all have come again.
     if (std::exchange(m_hasTakenOver, false))
         m_completeAt = state.at + 2 * state.file->interval + state.file->retryAfter;
-    const int flags =
-        (state.isFirstSweep || state.at < m_completeAt ? WasFirstSweep : 0) | (state.isPaused ? WasPaused : 0);
+    flags |= (state.isFirstSweep || state.at < m_completeAt ? WasFirstSweep : 0) | (state.isPaused ? WasPaused : 0);
     // With every snapshot, so that a replay can begin anywhere. Older programs do not look at this content.
     std::optional<Packed> work = Packed{};
     if (!state.plannedWork.isEmpty())
@@ -457,7 +456,7 @@ bool RecordingFile::writeState(const ClusterState &state)
         !runPrepared(u"INSERT INTO entry(session, utc, kind, at, flags, content, base) VALUES (?, ?, 1, ?, ?, ?, ?)"_s,
                      {m_session, utc, nanoseconds(state.at), flags, work->content, work->base}))
         return false;
-    if (state.isFirstSweep)
+    if (state.isFirstSweep || (flags & LeadsIn) != 0)
         return true;
     const ClusterState &stable = stableOf(state);
     QString outline = outlineOf(stable);

@@ -26,7 +26,12 @@ const Database::Schema &recordingSchema();
 /// Type of a row in the table `entry`.
 enum class RecordedKind { Answer = 0, Snapshot = 1, Observation = 2, Past = 3 };
 /// Bits of a snapshot's `flags`.
-enum RecordedFlag { WasFirstSweep = 1, WasPaused = 2, LeadsIn = 4 /**< replayed to build up state, not shown */ };
+enum RecordedFlag {
+    WasFirstSweep = 1,
+    WasPaused = 2,
+    LeadsIn = 4,     ///< replayed to build up state, not shown
+    WasOneRound = 8, ///< see Watch::Options::isOneRound
+};
 /// The origin of monotonic times in a recording.
 inline constexpr TimePoint RecordingEpoch{std::chrono::hours(1)};
 
@@ -46,6 +51,7 @@ struct RecordedItem
     std::optional<RecordedObservation> observation;
     ClusterStatePtr state;
     std::shared_ptr<const RecordedBaseline> past;
+    int flags = 0; ///< of a snapshot, besides those that follow from its state
 
     qint64 size() const { return answer ? bodyOf(answer->answer.result).size() : 0; }
     QDateTime utc() const;
@@ -116,7 +122,7 @@ private:
     bool writeAnswer(const RecordedAnswer &given);
     bool writeObservation(const RecordedObservation &given);
     bool writePast(const RecordedBaseline &recorded);
-    bool writeState(const ClusterState &state);
+    bool writeState(const ClusterState &state, int flags);
     bool prune();
     bool removeEntries(qint64 before);
     bool removeChanges(qint64 last, bool &isDone);

@@ -16,6 +16,7 @@
 #include "watch/RecentAnswers.h"
 #include "watch/SnapshotBuilder.h"
 
+#include <QFileInfo>
 #include <QJsonDocument>
 #include <QScopeGuard>
 #include <QSqlError>
@@ -131,7 +132,16 @@ struct Replay::Private : Replay::Place, recording::Extent
             packed->hasBases() ? u"base"_s : u"NULL"_s);
     }
 
-    Result<void> beginSession(qint64 id)
+    /// Whether the session of that entry is a single round.
+    bool isOneRound(qint64 id, qint64 entry) const
+    {
+        QSqlQuery find = query();
+        return find.exec(
+                   u"SELECT session, flags FROM entry WHERE id >= %1 AND +kind = 1 ORDER BY id LIMIT 1"_s.arg(entry)) &&
+               find.next() && find.value(0).toLongLong() == id && (find.value(1).toInt() & WasOneRound) != 0;
+    }
+
+    Result<void> beginSession(qint64 id, qint64 entry)
     {
         QSqlQuery find = query();
         find.prepare(u"SELECT utc, retries, file FROM session WHERE id = ?"_s);
@@ -146,10 +156,13 @@ struct Replay::Private : Replay::Place, recording::Extent
         if (!parsed)
             return damaged(path, u"a cluster file cannot be read"_s);
         const bool retries = find.value(1).toBool();
+        const bool isRound = isOneRound(id, entry);
         const auto newFile = std::make_shared<const ClusterFile>(std::move(parsed).value());
         const bool goesOn = session != 0 && find.value(0).toLongLong() == startedAt.toMSecsSinceEpoch();
-        auto newKeeper = std::make_unique<SnapshotBuilder>(
-            newFile, Evaluator::Options{.attempts = retries ? 2 : 1, .confirmViews = retries});
+        auto newKeeper = std::make_unique<SnapshotBuilder>(newFile, Evaluator::Options{.attempts = retries ? 2 : 1,
+                                                                                       .confirmViews = retries,
+                                                                                       .isOneRound = isRound,
+                                                                                       .areViewsFinal = isRound});
         std::vector<Target> newTargets(static_cast<std::size_t>(newFile->targetCount()));
         std::vector<TargetId> origins(newTargets.size());
         for (std::size_t i = 0; i < newTargets.size(); ++i) {
@@ -394,7 +407,7 @@ struct Replay::Private : Replay::Place, recording::Extent
             if (utc > last && kind == RecordedKind::Snapshot)
                 return false;
             if (const qint64 id = entries.value(SessionColumn).toLongLong(); id != session) {
-                const Result<void> begun = beginSession(id);
+                const Result<void> begun = beginSession(id, entries.value(IdColumn).toLongLong());
                 if (!begun)
                     return begun.error();
             }
@@ -467,6 +480,8 @@ Result<std::unique_ptr<Replay>> Replay::another() const
 
 Result<void> Replay::openFile(const QString &path)
 {
+    if (const QFileInfo file(path); file.isFile() && file.size() == 0)
+        return Error{u"recording.unreadable"_s, u"not a recording that can be read: %1 is empty"_s.arg(path)};
     auto opened = Database::open(path, recordingSchema(), Database::Mode::Salvage, d->stop);
     if (!opened)
         return Error{u"recording.unreadable"_s, u"not a recording that can be read: "_s + opened.error().message};

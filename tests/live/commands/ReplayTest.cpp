@@ -6,6 +6,7 @@
 #include "support/RecordedText.h"
 
 #include <QDir>
+#include <QTemporaryFile>
 #include <csignal>
 #include <gmock/gmock.h>
 
@@ -113,4 +114,13 @@ TEST(Replay, RefusesWhatIsNoRecording)
     ASSERT_TRUE(notes.open(QFile::ReadOnly));
     EXPECT_EQ(notes.readAll(), "my notes\n");
     EXPECT_EQ(QDir(folder.path()).entryList(QDir::Files), QStringList{u"notes.txt"_s});
+}
+
+TEST(Replay, SaysThatAFileIsEmpty)
+{
+    QTemporaryFile file;
+    ASSERT_TRUE(file.open());
+    Program replay({u"replay"_s, file.fileName()});
+    EXPECT_EQ(replay.status(), 3);
+    EXPECT_THAT(replay.errors.toStdString(), testing::HasSubstr("is empty"));
 }
