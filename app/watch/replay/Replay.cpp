@@ -15,6 +15,7 @@
 #include "watch/FormerProbes.h"
 #include "watch/RecentAnswers.h"
 #include "watch/SnapshotBuilder.h"
+#include "watch/replay/ReplayedProbes.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -52,26 +53,6 @@ using recording::damaged;
 Error cancelled()
 {
     return {u"recording.cancelled"_s, u"reading the recording was cancelled"_s};
-}
-
-/// Placeholders for secrets, so that the products create probes that need one. These probes are never sent.
-Credentials placeholders(const ClusterFile &file, const TargetSettings &settings)
-{
-    const Secret any("recorded");
-    Credentials credentials;
-    // Named after its place, so that a replaced token shows.
-    if (settings.token)
-        credentials.token = Secret(settings.token->name.toUtf8());
-    credentials.healthToken = any;
-    credentials.password = any;
-    credentials.gossipKey = Secret(QByteArray(32, 'r').toBase64());
-    for (const GenericProbe &probe : file.probes) {
-        for (const HeaderValue &header : probe.headers) {
-            if (header.secret)
-                credentials.headers.emplace(*header.secret, any);
-        }
-    }
-    return credentials;
 }
 
 } // namespace
@@ -200,26 +181,8 @@ struct Replay::Private : Replay::Place, recording::Extent
     {
         target.settings = file.settings(id);
         target.product = productNamed(target.settings.product);
-        if (!target.product)
-            return;
-        target.specs = target.product->probes(file, id, placeholders(file, target.settings));
-        for (ProbeSpecPtr &spec : target.product->probes(file, id, {}))
-            target.specs.push_back(std::move(spec));
-    }
-
-    ProbeSpecPtr specOf(const Target &target, const RecordedAnswer &recorded) const
-    {
-        ProbeSpecPtr found;
-        for (const ProbeSpecPtr &spec : target.specs) {
-            if (spec->id != recorded.probe || spec->request.index() != recorded.answer.result.index())
-                continue;
-            const bool isAuthorized = spec->isHttp() && !spec->http().secretHeaders.empty();
-            if (isAuthorized == recorded.isAuthorized)
-                return spec;
-            if (!found)
-                found = spec;
-        }
-        return found;
+        if (target.product)
+            target.specs = replayedProbes(*target.product, file, id);
     }
 
     Result<std::optional<QByteArray>> content(const QVariant &id) const
@@ -266,7 +229,7 @@ struct Replay::Private : Replay::Place, recording::Extent
         for (Target &target : targets) {
             if (target.settings.name != recorded.target || !target.product)
                 continue;
-            const ProbeSpecPtr spec = specOf(target, recorded);
+            const ProbeSpecPtr spec = probeThatAsked(target.specs, recorded);
             if (!spec || recorded.answer.alternative > spec->fallbacks.size())
                 return {}; // recorded by another version with a probe that this one does not have
             const QDateTime utc = recorded.answer.utc;
@@ -575,7 +538,7 @@ Result<std::vector<ShownAnswer>> Replay::lastAnswers(TargetId target) const
         if (!read)
             return read.error();
         RecordedAnswer recorded = std::move(read).value();
-        if (ProbeSpecPtr spec = d->specOf(of, recorded))
+        if (ProbeSpecPtr spec = probeThatAsked(of.specs, recorded))
             answers.keep({std::move(recorded.answer), std::move(spec)}, RecentAnswers::longestBody(d->targets.size()));
     }
     return answers.newestFirst();
