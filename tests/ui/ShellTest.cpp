@@ -1,25 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The whole window over a real watch and history: rail, header, panels, the time strip and the ways between pages.
+// The whole window over a real watch and history: rail, header, the time strip and the ways between pages.
+#include "ShellFixture.h"
 #include "cluster/RuleSettings.h"
 #include "support/Places.h"
-#include "support/PrintTo.h"
-#include "support/ScriptedBundle.h"
 #include "support/StrictMessages.h"
-#include "support/WholeWindow.h"
 #include "ui/CommandPalette.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/charts/TimePlot.h"
 #include "ui/models/GuideDraft.h"
-#include "ui/pages/BoardPage.h"
 #include "ui/shell/Rail.h"
-#include "ui/tiles/BoardView.h"
 #include "ui/trends/TrendsPage.h"
-#include "ui/widgets/TimeSlider.h"
-
-#include <QTest>
-#include <QtWidgets>
-#include <gmock/gmock.h>
 
 using namespace rollcall;
 using namespace rollcall::test;
@@ -30,68 +20,9 @@ using testing::StartsWith;
 
 namespace {
 
-class ShellTest : public testing::Test
+class ShellTest : public ShellFixture
 {
 protected:
-    ShellTest()
-    {
-        whole.makeBundle = [](const BundleOptions &options) { return std::make_unique<ScriptedBundle>(options); };
-        whole.run(1min);
-    }
-    ~ShellTest() override { theme.setTextScale(1); }
-
-    MainWindow &window() { return whole.window ? *whole.window : whole.open(); }
-    template <class T = QWidget>
-    T &child(const char *name)
-    {
-        T *found = window().findChild<T *>(QString::fromLatin1(name));
-        if (!found)
-            throw std::runtime_error(name);
-        return *found;
-    }
-    /// All that can be read in that widget.
-    std::string text(const char *name)
-    {
-        QStringList texts;
-        for (const QLabel *label : child(name).findChildren<QLabel *>() + QList{qobject_cast<QLabel *>(&child(name))}) {
-            if (label && label->isVisible())
-                texts << label->text();
-        }
-        return texts.join(u'\n').toStdString();
-    }
-    void click(const char *name)
-    {
-        ASSERT_TRUE(child(name).isVisible()) << name;
-        QTest::mouseClick(&child(name), Qt::LeftButton);
-        whole.settle();
-    }
-    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
-    {
-        QTest::keyClick(window().focusWidget(), key, modifiers);
-        whole.settle();
-    }
-    void dragTo(const QDateTime &utc)
-    {
-        auto &slider = child<TimeSlider>("timeSlider");
-        QTest::mouseClick(&slider, Qt::LeftButton, {}, {slider.placeOf(utc), slider.height() / 2});
-    }
-    QString page() { return window().currentPage()->id(); }
-    BoardModel &tiles() { return child<BoardPage>("board").model(); }
-    BoardView &view() { return child<BoardPage>("board").view(); }
-    void crash()
-    {
-        whole.maker.breakDown(1);
-        whole.run(2min);
-    }
-    /// Returns a moment at which app2 was down.
-    QDateTime crashAndHeal()
-    {
-        crash();
-        const QDateTime then = whole.maker.utc().addSecs(-20);
-        whole.maker.mend(1);
-        whole.run(3min);
-        return then;
-    }
     QString firstFound(const QString &words)
     {
         window().showPalette();
@@ -100,11 +31,6 @@ protected:
         const QListWidgetItem *item = palette->findChild<QListWidget *>()->currentItem();
         return item ? item->text() : QString::fromStdString(text("nothingFound"));
     }
-
-    QTemporaryDir scratch;
-    QSettings settings{scratch.filePath(u"settings.ini"_s), QSettings::IniFormat};
-    Theme theme{*qApp, settings};
-    WholeWindow whole{theme, settings, 3};
 };
 
 TEST_F(ShellTest, TheRailLeadsToEveryPageWithTheVerdictInSight)
@@ -213,77 +139,6 @@ TEST_F(ShellTest, ASearchFieldLeavesTheKeysOfPagesAlone)
     press(Qt::Key_X);
     press(Qt::Key_U, Qt::ControlModifier);
     EXPECT_EQ(page(), u"guide"_s);
-}
-
-TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
-{
-    EXPECT_FALSE(child("doThisNow").isVisible());
-    crash();
-    whole.settle();
-    EXPECT_THAT(child("doThisNow").findChild<QTextEdit *>()->toPlainText().toStdString(), HasSubstr("systemctl"));
-    EXPECT_TRUE(child("boardTrend").findChild<TimeChart *>()->isVisible()) << "the goroutines stay in view";
-
-    whole.maker.mend(1);
-    whole.run(3min);
-    whole.settle();
-    EXPECT_TRUE(child("whatHappened").isVisible());
-    ASSERT_TRUE(waitFor([this] { return text("boardChanges").find("· over") != std::string::npos; }));
-    EXPECT_THAT(text("boardChanges"), HasSubstr("app2 was down"));
-    EXPECT_THAT(text("whatHappened"), HasSubstr("100 %\navailable · watched for only"));
-    EXPECT_THAT(text("whatHappened"), HasSubstr(" · impact unknown for "));
-    child("boardChanges").findChild<QAbstractButton *>(u"to.incidents"_s)->click();
-    EXPECT_EQ(page(), u"incidents"_s);
-    EXPECT_TRUE(waitFor([this] { return text("incidentDetails").find("app2") != std::string::npos; }));
-}
-
-TEST_F(ShellTest, TheBoardNamesANodeThatNoOtherCanReplace)
-{
-    ASSERT_TRUE(waitFor([this] { return text("whatHappened").find("If a node fails") != std::string::npos; }));
-    EXPECT_THAT(text("whatHappened"), testing::Not(HasSubstr("No other node")));
-    whole.window.reset();
-    ClusterFixture &fixture = whole.clusters.fixture(whole.key);
-    fixture.file.nodes[2].product = fixture.target(2).settings.product = u"generic"_s;
-    fixture.file.nodes[2].name = fixture.target(2).settings.name = u"wiki"_s;
-    whole.clusters.publish(whole.key);
-    EXPECT_TRUE(waitFor([this] {
-        return text("whatHappened").find("No other node does the job of wiki\n") != std::string::npos;
-    })) << text("whatHappened");
-}
-
-TEST_F(ShellTest, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
-{
-    whole.maker.pause(8h);
-    whole.run(1min);
-    whole.clusters.publish(whole.key);
-    EXPECT_TRUE(waitFor([this] { return text("boardChanges").find("(8 h)") != std::string::npos; }));
-    ASSERT_TRUE(waitFor([this] { return text("comingUp").starts_with("Overdue\nSupport for 10.11 ended"); }));
-    child("comingUp").findChild<QAbstractButton *>(u"to.guide"_s)->click();
-    EXPECT_EQ(page(), u"guide"_s);
-}
-
-TEST_F(ShellTest, TheBoardsChartHasThresholdAndForecast)
-{
-    whole.clusters.fixture(whole.key).goroutineLeak(2).file.rules->goroutineThreshold = 2000;
-    whole.clusters.publish(whole.key);
-    const ChartContent &content = child("boardTrend").findChild<TimeChart *>()->content();
-    EXPECT_EQ(content.threshold, 2000);
-    ASSERT_EQ(content.forecasts.size(), 1U);
-    EXPECT_GT(content.forecasts[0].to, content.forecasts[0].from);
-    EXPECT_GT(content.to, content.forecasts[0].at);
-}
-
-TEST_F(ShellTest, TheAxesFollowAChartThatShrinks)
-{
-    const TimeChart &chart = *child("boardTrend").findChild<TimeChart *>();
-    window().resize(1280, 780);
-    whole.settle();
-    double lowest = 0;
-    for (const QGraphicsItem *item : chart.scene()->items()) {
-        const auto *line = qgraphicsitem_cast<const QGraphicsLineItem *>(item);
-        if (line && line->isVisible() && line->line().dx() > 100)
-            lowest = std::max(lowest, line->line().y1());
-    }
-    EXPECT_NEAR(lowest, chart.plot().plot().bottom(), 1);
 }
 
 TEST_F(ShellTest, SilenceShowsInTheHeaderAndOnItsTilesUntilItEnds)
