@@ -94,7 +94,7 @@ public:
     /// The exit status; -1 when it did not end by itself in time, or crashed.
     int status(std::chrono::milliseconds limit = ProgramTimeout)
     {
-        if (!waitUntil([this] { return isFinished(); }, limit) || process.exitStatus() != QProcess::NormalExit)
+        if (!waitForEnd(limit) || process.exitStatus() != QProcess::NormalExit)
             return -1;
         out += process.readAllStandardOutput();
         errors += process.readAllStandardError();
@@ -115,6 +115,21 @@ public:
     QByteArray errors;
 
 private:
+    /// Beside other tests, a replay may get a tenth of a core. So a program gets more time while it only computes.
+    bool waitForEnd(std::chrono::milliseconds limit) const
+    {
+        const auto hasEnded = [this] { return isFinished(); };
+        if (waitUntil(hasEnded, limit))
+            return true;
+        WaitingTime idle({process.processId()});
+        const QDeadlineTimer last(3 * limit);
+        while (!waitUntil(hasEnded, std::chrono::milliseconds(200))) {
+            if (idle.waited() > std::chrono::seconds(5) || last.hasExpired())
+                return false;
+        }
+        return true;
+    }
+
     std::optional<WaitingTime> m_waiting;
     QTimer m_tick;
 };
