@@ -54,7 +54,6 @@ protected:
         pass(30s);
         EXPECT_EQ(alerts.troubles(), QStringList());
     }
-    QJsonObject stored(const QString &name) const { return QJsonDocument::fromJson(files.read(name)).object(); }
     /// Such as `opened node.unreachable`.
     static std::set<QString> eventsIn(const QByteArrayList &messages)
     {

@@ -14,6 +14,7 @@
 
 #include <QJsonDocument>
 #include <QProcess>
+#include <span>
 #include <sys/file.h>
 
 namespace rollcall::test {
@@ -45,11 +46,58 @@ protected:
         files.move(name);
         PlannedWork work = OngoingWork::read(file, files.path());
         QJsonObject stored = QJsonDocument::fromJson(files.read(name)).object();
+        if (const QJsonValue about = stored.take(u"about"); about.isObject()) {
+            const std::vector<OngoingWork::Author> authors = OngoingWork::authors(file, files.path());
+            EXPECT_EQ(std::ranges::count(authors, about.toObject(), &OngoingWork::Author::about), 1);
+        }
         for (const QString &key : {u"schema"_s, u"journal"_s, u"nodes"_s}) // these say whose work it is
             stored.remove(key);
         EXPECT_EQ(Shape(QJsonDocument(stored).toJson()).keysLostIn(Shape(QJsonDocument(toJson(work)).toJson())),
                   QStringList());
         return work;
+    }
+
+    /// The steps that are left have all of these words in their commands.
+    void expectStillToRun(const QString &name, const QStringList &words)
+    {
+        const auto rollout =
+            Rollout::continueFrom(files.copy(name + u".journal"_s), cluster(name + u".json"_s), clock, {});
+        ASSERT_TRUE(rollout.ok()) << rollout.error().message.toStdString();
+        const RolloutState &state = rollout.value()->state();
+        QStringList commands;
+        for (const ProcedureStep &step : std::span(state.plan->steps).subspan(state.step))
+            commands += commandsOf(step);
+        for (const QString &word : words)
+            EXPECT_FALSE(commands.filter(word).isEmpty()) << word.toStdString();
+    }
+
+    /// Today's way back from that journal undoes the same steps as the release's, with commands on the same hosts.
+    void expectRolledBack(const QString &name)
+    {
+        ClusterState now;
+        now.file = std::make_shared<const ClusterFile>(cluster(name + u".json"_s));
+        const auto rollout = Rollout::continueFrom(files.copy(name + u".journal"_s), *now.file, clock, {});
+        ASSERT_TRUE(rollout.ok()) << rollout.error().message.toStdString();
+        const Result<ProcedurePlan> back = planRollback(rollout.value()->state(), now);
+        ASSERT_TRUE(back.ok()) << back.error().message.toStdString();
+        const RolloutState own = rolloutFrom(Journal::read(files.copy(name + u"-rollback.journal"_s)).value()).value();
+        EXPECT_EQ(back.value().request.undo, own.plan->request.undo);
+        EXPECT_EQ(back.value().to, own.plan->to);
+        for (const ProcedureStep &before : own.plan->steps) {
+            const ProcedureStep *step = back.value().step(before.id);
+            ASSERT_NE(step, nullptr) << before.id.toStdString();
+            for (const ProcedureCommand &command : before.commands)
+                EXPECT_GT(std::ranges::count(step->commands, command.host, &ProcedureCommand::host), 0)
+                    << before.id.toStdString();
+        }
+    }
+
+    static QStringList commandsOf(const ProcedureStep &step)
+    {
+        QStringList commands;
+        for (const ProcedureCommand &command : step.commands)
+            commands.append(command.run);
+        return commands;
     }
     static QStringList namesIn(const std::vector<PlannedWork::Work> &works)
     {
@@ -63,11 +111,13 @@ using RealJournals = Journals;
 using HeldJournals = Journals;
 using LaterJournals = Journals;
 using JournalsSince030 = Journals;
+using JournalsSince050 = Journals;
 INSTANTIATE_TEST_SUITE_P(Release, Journals, testing::ValuesIn(releases()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, RealJournals, testing::Values(releases().front()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, LaterJournals, testing::ValuesIn(releasesSince("0.2.0", "0.4.0")), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, JournalsSince030, testing::ValuesIn(releasesSince("0.3.0", "0.4.0")), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, HeldJournals, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, JournalsSince050, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
 
 TEST_P(Journals, AHalfDoneUpgradeGoesOnWhereItStood)
 {
@@ -156,7 +206,7 @@ TEST_P(HeldJournals, AHeldUpgradeStaysOnHold)
     const QString journal = files.filePath(u"upgrade.journal"_s); // the name that it had
     ASSERT_TRUE(QFile::rename(files.copy(u"held.journal"_s), journal));
     const QJsonObject hold = workLeftIn(u"held.work.json"_s, cluster()).hold;
-    EXPECT_EQ(hold[u"failed"].toInt(), 725);
+    EXPECT_EQ(hold[u"failed"].toInt(), release.heldFailures);
     const auto rollout = Rollout::continueFrom(journal, cluster(), clock, {});
     ASSERT_TRUE(rollout.ok());
     EXPECT_TRUE(holdsAllOf(rollout.value()->expectations().hold, hold));
@@ -241,6 +291,45 @@ TEST_P(JournalsSince030, GoroutinesAreSavedWithEveryKey)
     QFile dump(saved.front().filePath());
     ASSERT_TRUE(dump.open(QFile::ReadOnly));
     EXPECT_EQ(Shape(files.read(u"goroutines.json"_s)).keysLostIn(Shape(dump.readAll())), QStringList());
+}
+
+TEST_P(JournalsSince050, AHalfDoneUpgradeOfTarballsGoesOnOrBack)
+{
+    const ClusterFile file = cluster(u"tarball.json"_s);
+    expectResumed(u"tarball.journal"_s, file, u"node2.replace"_s);
+    expectStillToRun(u"tarball"_s, {u"/srv/mattermost"_s, u"chat:services"_s, u"systemctl stop chat"_s});
+    const PlannedWork work = workLeftIn(u"tarball.work.json"_s, file);
+    EXPECT_EQ(namesIn(work.works), QStringList{u"node2"_s});
+    EXPECT_EQ(work.upgrade.value_or(PlannedWork::Upgrade()).to, u"11.7.9"_s);
+
+    expectRolledBack(u"tarball"_s);
+    expectResumed(u"tarball-rollback.journal"_s, file, u"node2.undo-replace"_s);
+}
+
+TEST_P(JournalsSince050, HalfDoneMaintenanceGoesOnOrBack)
+{
+    const ClusterFile file = cluster(u"maintain.json"_s);
+    expectResumed(u"maintain.journal"_s, file, u"node2.reboot"_s);
+    expectStillToRun(u"maintain"_s, {u"sudo apt-get -y upgrade"_s, u"reboot"_s});
+    const PlannedWork work = workLeftIn(u"maintain.work.json"_s, file);
+    EXPECT_EQ(namesIn(work.works), QStringList{u"node2"_s});
+    EXPECT_EQ(namesIn(work.drains), QStringList{u"node2"_s});
+
+    expectRolledBack(u"maintain"_s);
+    expectResumed(u"maintain-rollback.journal"_s, file, u"node2.undo-own-work"_s);
+}
+
+TEST_P(JournalsSince050, AHalfDoneUpgradeOfGitLabGoesOnOrBack)
+{
+    const ClusterFile file = cluster(u"gitlab.json"_s);
+    expectResumed(u"gitlab.journal"_s, file, u"gl2.roll-next"_s);
+    expectStillToRun(u"gitlab"_s, {u"gitlab-ee=18.2.8"_s, u"gitlab:db:configure"_s});
+    const PlannedWork work = workLeftIn(u"gitlab.work.json"_s, file);
+    EXPECT_EQ(namesIn(work.works), QStringList{u"gl2"_s});
+    EXPECT_EQ(work.upgrade.value_or(PlannedWork::Upgrade()).to, u"18.2.8"_s);
+
+    expectRolledBack(u"gitlab"_s);
+    expectResumed(u"gitlab-rollback.journal"_s, file, u"gl2.undo-drain"_s);
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 #include "history/HistoryFolders.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "live/commands/Program.h"
+#include "platform/SavedFile.h"
 #include "support/HostileServer.h"
 
 #include <QRegularExpression>
@@ -78,6 +79,8 @@ protected:
             for (const QString &each : (Shape(printed(release, name)).*compare)(now))
                 result.append(QLatin1StringView(release.version) + u' ' + each);
         }
+        // That depends on the day of the run.
+        result.removeIf([](const QString &each) { return each.endsWith(" plan.data_old"_L1); });
         return result;
     }
 
@@ -120,10 +123,12 @@ protected:
 using PrintedByLater = PrintedBy;
 using PrintedSince030 = PrintedBy;
 using PrintedSince040 = PrintedBy;
+using PrintedSince050 = PrintedBy;
 INSTANTIATE_TEST_SUITE_P(Release, PrintedBy, testing::ValuesIn(releases()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, PrintedByLater, testing::ValuesIn(releasesSince("0.2.0", "0.4.0")), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, PrintedSince030, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, PrintedSince040, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, PrintedSince050, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
 
 TEST_P(PrintedBy, EveryCommandTakesItsFlags)
 {
@@ -239,6 +244,76 @@ TEST_P(PrintedSince040, ARenamedClusterKeepsItsProcedures)
     EXPECT_EQ(report->json().value(u"procedures").toArray().size(), 1);
 }
 
+TEST_P(PrintedSince050, AKeptHistoryGivesTheSameMonthAndAnswers)
+{
+    stored.copyHistory();
+    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/rollcall"_s));
+    ASSERT_TRUE(QDir().rename(stored.filePath(u"history"_s), files.filePath(u"rollcall/rollcall/history"_s)));
+    const QString file = stored.copy(u"production.json"_s);
+    const QString madeAt = QString::fromLatin1(GetParam().madeAt);
+    const auto report = start({u"report"_s, file, u"--period"_s, madeAt.left(7), u"--json"_s});
+    ASSERT_EQ(report->status(), 0) << report->errors.toStdString();
+    EXPECT_EQ(lostOf(u"report-month.json"_s, Shape(report->out)), QStringList());
+    const QJsonDocument before = QJsonDocument::fromJson(own(u"report-month.json"_s));
+    for (const QStringView key : {u"from", u"availability", u"unknownSeconds", u"basis"})
+        EXPECT_EQ(report->json().value(key), before[key]) << report->out.toStdString();
+
+    const auto answers = start({u"history"_s, file, u"--answers"_s, u"--to"_s, madeAt});
+    ASSERT_EQ(answers->status(), 0) << answers->errors.toStdString();
+    const QByteArray head = stored.read(u"answers.txt"_s).split('\n').front();
+    const QByteArrayList lines = answers->lines();
+    EXPECT_EQ(Shape(head).lostIn(Shape(lines.value(0))), QStringList());
+    EXPECT_EQ(QJsonDocument::fromJson(lines.value(0))[u"answers"][u"marks"],
+              QJsonDocument::fromJson(head)[u"answers"][u"marks"]);
+    EXPECT_TRUE(QByteArray::fromBase64(lines.value(1)).startsWith("SQLite format 3"));
+}
+
+TEST_P(PrintedSince050, ReleasesAndMaintenance)
+{
+    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/upgrade"_s));
+    const QString feed = u"mattermost.feed.json"_s;
+    ASSERT_TRUE(QFile::rename(stored.copy(feed), files.filePath(u"rollcall/upgrade/"_s + feed)));
+    const Shape listed = run({u"releases"_s}, 0); // an update would refuse this feed once the notes are newer
+    EXPECT_EQ(lostOf(u"releases.json"_s, listed), QStringList());
+    EXPECT_EQ(lostOf(u"releases-update.json"_s, listed), QStringList());
+
+    const QStringList maintenance{u"maintenance"_s, stored.copy(u"production.json"_s)};
+    const QStringList begin = u"--for 30m --node node1 --reason kernel --notice soon"_s.split(u' ');
+    // Their ids are random.
+    EXPECT_EQ(Shape(own(u"maintenance.json"_s)).keysLostIn(run(maintenance + begin, 0)), QStringList());
+    EXPECT_EQ(Shape(own(u"maintenance-end.json"_s)).keysLostIn(run(maintenance + QStringList{u"--end"_s}, 0)),
+              QStringList());
+}
+
+TEST_P(PrintedSince050, ACriticalTestOfAPager)
+{
+    HostileServer pager;
+    pager.serveAll(HostileServer::json("{}"));
+    QJsonObject cluster = QJsonDocument::fromJson(stored.read(u"access-log.json"_s)).object();
+    cluster[u"notify"] = QJsonArray{QJsonObject{{u"kind"_s, u"pagerduty"_s},
+                                                {u"url"_s, pager.url("/enqueue").toString()},
+                                                {u"key"_s, QJsonObject{{u"env"_s, u"PAGER_KEY"_s}}}}};
+    const QString file = files.filePath(u"pager.json"_s);
+    ASSERT_TRUE(savePrivateFile(file, QJsonDocument(cluster).toJson()).ok());
+    const QStringList test{u"notify"_s, file, u"--test"_s, u"--critical"_s, u"--trust"_s};
+    EXPECT_EQ(lostOf(u"notify-critical.json"_s, run(test, 0, {u"PAGER_KEY="_s + QString(32, u'0')})), QStringList());
+    EXPECT_EQ(pager.requests().size(), 1U) << "its incident stays open";
+}
+
+TEST_F(Printed, OtherBuiltInClusters)
+{
+    const std::vector<Release> since050 = releasesSince("0.5.0");
+    {
+        DemoProgram realistic({u"--realistic"_s});
+        realistic.file();
+        EXPECT_EQ(lostOf(u"demo-realistic.json"_s, Shape(realistic.out), since050), QStringList());
+    }
+    DemoProgram gitlab({u"--product"_s, u"gitlab-roles"_s});
+    const auto plan = start({u"guide"_s, gitlab.file(), u"upgrade"_s, u"--to"_s, u"18.2.8"_s, u"--json"_s});
+    EXPECT_LE(unsigned(plan->status()), 1U) << plan->errors.toStdString(); // 1 while the release data is old
+    EXPECT_EQ(lostOf(u"guide-gitlab.json"_s, Shape(plan->out), since050), QStringList());
+}
+
 TEST_F(Printed, CommandsOnAHealthyCluster)
 {
     DemoProgram demo({u"--canary"_s, u"--gossip"_s, u"encrypted"_s});
@@ -271,6 +346,14 @@ TEST_F(Printed, CommandsOnAHealthyCluster)
     EXPECT_EQ(lostOf(u"guide-failover.json"_s, run({u"guide"_s, file, u"database-failover"_s, u"db2"_s}, 0), later()),
               QStringList());
 
+    const std::vector<Release> since050 = releasesSince("0.5.0");
+    const QStringList maintain{u"guide"_s, file, u"maintain"_s, u"--command"_s, u"true"_s, u"--reboot"_s};
+    EXPECT_EQ(lostOf(u"guide-maintain.json"_s, run(maintain, 1), since050), QStringList());
+    const ReleasedFiles tried(since050.front());
+    EXPECT_EQ(lostOf(u"guide-trial.json"_s,
+                     run(upgrade(u"11.7.13"_s) + QStringList{u"--trial"_s, tried.copy(u"trial.json"_s)}, 1), since050),
+              QStringList());
+
     // The first release's plans are of a file without database servers, so they ask for PostgreSQL's version.
     QJsonObject cluster = withPatience(demo.json());
     cluster.remove(u"database"_s);
@@ -296,8 +379,8 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
     const QString file = demo.file();
     // Whether an effect ends before its cause, and whether requests were counted twice yet, is chance here. The replays
     // have both.
-    const auto lostKeys = [](const QString &name, const Shape &now) {
-        QStringList keys = lostOf(name, now, releases(), &Shape::keysLostIn);
+    const auto lostKeys = [](const QString &name, const Shape &now, Releases of = releases()) {
+        QStringList keys = lostOf(name, now, of, &Shape::keysLostIn);
         keys.removeIf([](const QString &key) {
             // The releases wrongly said here that the crashed node still answers the canary.
             return key.endsWith("node.unreachable: evidence.answersOn"_L1) || key.contains(".resolved[].causedBy"_L1) ||
@@ -306,6 +389,9 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
         return keys;
     };
     EXPECT_EQ(lostKeys(u"check.json"_s, run({u"check"_s, file}, 2)), QStringList());
+    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/clusters"_s));
+    ASSERT_TRUE(QFile::copy(file, files.filePath(u"rollcall/clusters/demo.json"_s)));
+    EXPECT_EQ(lostKeys(u"status.json"_s, run({u"status"_s}, 2), releasesSince("0.5.0")), QStringList());
     EXPECT_EQ(lostOf(u"compare.json"_s, run({u"compare"_s, file}, 1), releasesSince("0.3.0")), QStringList());
     EXPECT_EQ(lostOf(u"goroutines.json"_s, run({u"goroutines"_s, file, u"--full"_s}, 1), releasesSince("0.3.0")),
               QStringList());

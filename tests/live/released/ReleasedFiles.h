@@ -4,10 +4,12 @@
 
 #include "Releases.h"
 
+#include "support/Places.h"
 #include "support/PrintTo.h"
 #include "support/StrictMessages.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QFileInfo>
 #include <QTemporaryDir>
@@ -31,6 +33,17 @@ public:
     QString move(const QString &name) const
     {
         return write(name, read(name).replace("/home/admin", QFile::encodeName(path())));
+    }
+    /// The same for all files of a folder that stands for `/home`.
+    void moveHomes(const QString &folder) const
+    {
+        const QDir stored(dataPath(QStringLiteral("released/%1/stored").arg(m_version)));
+        const QByteArray homes = QFile::encodeName(filePath(folder)) + '/';
+        for (QDirIterator each(stored.filePath(folder), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+             each.hasNext();) {
+            const QString name = stored.relativeFilePath(each.next());
+            write(name, read(name).replace("/home/", homes));
+        }
     }
     void copyHistory() const
     {

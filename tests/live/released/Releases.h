@@ -39,10 +39,11 @@ struct Release
     const char *alertQueue = ""; ///< in `stored/`, beside its silences
     bool isOfWindow = true;      ///< or else `watch --keep` made its history, without maintenance or settings
     int goroutinesStatus = 0;
+    int heldFailures = 0; ///< the uploads that put `held.journal` on hold
 };
 
 /// Oldest first.
-inline const std::array<Release, 4> &releases()
+inline const std::array<Release, 5> &releases()
 {
     using enum HistoryEvent::Kind;
     static const std::array all{
@@ -136,7 +137,30 @@ inline const std::array<Release, 4> &releases()
                 .drainUntil = "2027-01-01T20:33:06.379Z",
                 .alertQueue = "alerts/7c39dbba05167988/964bdaba34f42b1b.json",
                 .isOfWindow = false,
-                .goroutinesStatus = 1}};
+                .goroutinesStatus = 1,
+                .heldFailures = 725},
+        Release{.version = "0.5.0",
+                .madeAt = "2027-01-03T13:50:00Z",
+                .commands = 21,
+                .codes = 118,
+                .replayStatus = 0,
+                .agreedCommands = "^",
+                .firstReminder = {},
+                .samples = 2205,
+                .events = {{Restart, 1}, {IncidentOpened, 4}, {IncidentClosed, 2}, {WatchStarted, 1}},
+                .incidents = 4,
+                .openIncidents = 2,
+                .changes = 18,
+                .night = {939, 388},
+                .recorded = {931, 435},
+                .bundledFiles = 82,
+                .workUntil = "2027-01-03T15:45:41.281Z",
+                .workDueAt = "2027-01-03T13:47:06.881Z",
+                .drainUntil = "2027-01-03T15:45:18.801Z",
+                .alertQueue = "alerts/b79c3ba15c9c465b/964bdaba34f42b1b.json",
+                .isOfWindow = false,
+                .goroutinesStatus = 1,
+                .heldFailures = 683}};
     return all;
 }
 

@@ -7,6 +7,9 @@
 #include "cluster/ClusterFile.h"
 #include "support/FakeClock.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
+
 namespace rollcall::test {
 
 inline QDateTime timeOf(const QString &text)
@@ -26,6 +29,7 @@ protected:
         EXPECT_TRUE(file.ok()) << file.error().message.toStdString();
         return file ? file.value() : ClusterFile();
     }
+    QJsonObject stored(const QString &name) const { return QJsonDocument::fromJson(files.read(name)).object(); }
     bool isFirstRelease() const { return qstrcmp(release.version, releases().front().version) == 0; }
 
     const Release &release = GetParam();

@@ -6,14 +6,19 @@
 
 #include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
+#include "cluster/ExtraSettings.h"
+#include "guide/plan/ReleaseFeed.h"
 #include "history/ClusterHistory.h"
 #include "history/HistoryFolders.h"
 #include "history/recording/FlightRecorder.h"
+#include "history/transfer/AnswerExcerpt.h"
 #include "incidents/IncidentJson.h"
 #include "notify/NotifySettings.h"
+#include "platform/SavedFile.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
 #include "support/WaitFor.h"
+#include "trial/TrialResult.h"
 #include "trust/Agreements.h"
 #include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
@@ -87,6 +92,13 @@ protected:
         return result.value_or(T());
     }
 
+    std::vector<Incident> incidentsIn(ClusterHistory &kept) const
+    {
+        const qint64 now = clock.utc().toMSecsSinceEpoch();
+        return awaited<std::vector<Incident>>(
+            [&](QObject *context, auto done) { kept.readIncidents(0, now, 100, done).keepIn(context); });
+    }
+
     QStringList clusterFiles() const
     {
         const QStringList first{u"production.json"_s, u"everything.json"_s};
@@ -129,7 +141,7 @@ TEST_P(Stored, AgreementsStillCoverTheirCommands)
     file.ssh.proxy.clear(); // nothing was agreed for the proxy
     ASSERT_EQ(hostAgreementsFor(file).size(), 2U);
     const QRegularExpression released(QString::fromLatin1(release.agreedCommands));
-    // No release read these files, so they are asked for along with the changed commands.
+    // No release before 0.5.0 read these files, so they are asked for along with the changed commands.
     const QRegularExpression withoutNewFiles(
         u"^(?!.*(deployment.toml|gitlab.rb|production_json|db-migrate|/(gitaly|praefect|postgresql|redis|reconfigure)/))"_s);
     for (const Agreement &added : awaitedHostAgreements(file, agreements))
@@ -149,7 +161,7 @@ TEST_P(Stored, AgreementsStillCoverTheirCommands)
     const std::vector<Agreement> awaited = awaitedHostAgreements(file, agreements);
     ASSERT_EQ(awaited.size(), 2U);
     QStringList commands = awaited.front().name.split(u'\n').filter(released).filter(withoutNewFiles);
-    // No release had these, so they are asked for along with the changed ones.
+    // No release before 0.5.0 had these, so they are asked for along with the changed ones.
     commands.removeIf([](const QString &each) {
         return each.contains(u"_TRANSPORT=kernel") || each.contains(u"-C java") || each.contains(u"notifications.log");
     });
@@ -193,12 +205,13 @@ TEST_P(Stored, HistoryHasEverySampleAndEvent)
 TEST_P(Stored, HistoryHasEveryIncidentAndMaintenanceWindow)
 {
     const auto kept = history();
-    const qint64 now = clock.utc().toMSecsSinceEpoch();
     QJsonArray incidents;
-    for (const Incident &incident : awaited<std::vector<Incident>>(
-             [&](QObject *context, auto done) { kept->readIncidents(0, now, 100, done).keepIn(context); }))
-        incidents.append(toJson(incident));
-    EXPECT_EQ(incidents.size(), release.incidents);
+    const std::vector<Incident> all = incidentsIn(*kept);
+    for (const Incident &incident : all) {
+        for (const Incident &row : incident.rows())
+            incidents.append(toJson(row));
+    }
+    EXPECT_EQ(std::ssize(all), release.incidents);
     EXPECT_TRUE(holdsAllOf(incidents, QJsonDocument::fromJson(bundled(u"incidents.json"_s))[u"incidents"_s]))
         << QJsonDocument(incidents).toJson().toStdString();
 
@@ -256,6 +269,82 @@ TEST_P(Stored, TheBundleHasEveryFile)
         ++read;
     }
     EXPECT_EQ(read, release.bundledFiles);
+}
+
+using StoredSince050 = Stored;
+INSTANTIATE_TEST_SUITE_P(Release, StoredSince050, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
+
+TEST_P(StoredSince050, ALocalAccessLogAndRolesKeepTheirValues)
+{
+    for (const QString &name : {u"access-log.json"_s, u"gitlab.json"_s})
+        EXPECT_TRUE(holdsAllOf(QJsonDocument::fromJson(cluster(name).toJson()).object(), stored(name)));
+    EXPECT_EQ(cluster(u"access-log.json"_s).extras->accessLog.file, files.filePath(u"logs/access.log"_s));
+}
+
+TEST_P(StoredSince050, AnIncidentKeepsItsHarms)
+{
+    const std::vector<Incident> all = incidentsIn(*history());
+    const auto lock = std::ranges::find(all, Code::DatabaseBlocked, &Incident::code);
+    ASSERT_NE(lock, all.end());
+    QStringList outages;
+    for (const Harm &harm : lock->harms) {
+        EXPECT_FALSE(harm.isOpen || harm.isOnlyLogged);
+        if (harm.span.level == UptimeSpan::Level::Outage)
+            outages += harm.span.failing;
+    }
+    EXPECT_EQ(lock->harms.size(), 5U);
+    EXPECT_EQ(outages, (QStringList{u"read"_s, u"post"_s}));
+    EXPECT_EQ(lock->feltSeconds(), 36);
+    EXPECT_EQ(lock->failedRequests, 23'528);
+    EXPECT_EQ(lock->effects.size(), 9U);
+}
+
+TEST_P(StoredSince050, TheAnswersOfARecorderAreARecording)
+{
+    const QByteArray output = files.read(u"answers.txt"_s);
+    const AnswerExcerpt excerpt = AnswerExcerpt::find(output).value_or(AnswerExcerpt());
+    EXPECT_TRUE(excerpt.marks.contains(u"node1 127.0.0.2:8065"_s));
+    ASSERT_EQ(excerpt.offset + excerpt.size + 1, output.size());
+    const QString path = files.filePath(u"part.recording"_s);
+    ASSERT_TRUE(savePrivateFile(path, QByteArray::fromBase64(output.sliced(excerpt.offset, excerpt.size))).ok());
+    EXPECT_EQ(contentOf(path), std::pair(214, 26));
+}
+
+TEST_P(StoredSince050, ATrialKeepsEveryValue)
+{
+    const Result<TrialResult> loaded = loadTrialResult(files.copy(u"trial.json"_s));
+    ASSERT_TRUE(loaded.ok()) << loaded.error().message.toStdString();
+    const TrialResult &trial = loaded.value();
+    EXPECT_EQ(trial.release, u"11.7.13"_s);
+    EXPECT_EQ(trial.schemaVersion, 141);
+    EXPECT_EQ(trial.verdict(), TrialResult::Verdict::Warned);
+    EXPECT_EQ(trial.differences, (QStringList{u"migration index_posts"_s, u"index by_time"_s}));
+    ASSERT_EQ(trial.migrations.size(), 3U);
+    EXPECT_EQ(trial.migrations.front().locks,
+              (std::vector<TrialResult::Lock>{{u"channels"_s, true}, {u"posts"_s, false}}));
+    EXPECT_TRUE(holdsAllOf(toJson(trial), stored(u"trial.json"_s)));
+    // The command prints the same, but needs PostgreSQL.
+    EXPECT_EQ(Shape(printed(release, u"trial.json"_s)).lostIn(Shape(QJsonDocument(toJson(trial)).toJson())),
+              QStringList());
+}
+
+TEST_P(StoredSince050, TheReleaseFeedStillCounts)
+{
+    const QString name = u"mattermost.feed.json"_s;
+    const Result<ReleaseFeed> feed = ReleaseFeed::parse(files.read(name), u"mattermost"_s);
+    ASSERT_TRUE(feed.ok()) << feed.error().message.toStdString();
+    ASSERT_EQ(feed.value().releases.size(), 5U);
+    const auto &oldest = feed.value().releases.front();
+    EXPECT_EQ(oldest.latest.toString(), u"11.7.15"_s);
+    EXPECT_EQ(oldest.supportEnds, QDate(2027, 5, 15));
+    EXPECT_TRUE(oldest.isExtended);
+
+    EXPECT_EQ(files.copy(name), ReleaseFeed::pathIn(files.path(), u"mattermost"_s));
+    const Result<LoadedUpgradeData> loaded = loadUpgradeData(u"mattermost"_s, files.path());
+    ASSERT_TRUE(loaded.ok()) << loaded.error().message.toStdString();
+    EXPECT_EQ(loaded.value().complaint, QString());
+    const UpgradeData &data = loaded.value().data;
+    EXPECT_EQ(data.versionsAsOf(), std::max(data.asOf, QDate(2027, 1, 3))) << "only newer notes take its place";
 }
 
 using StoredByWindow = Stored;
