@@ -2,17 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # rollcall_precompile(TARGET HEADER)
-# Writes a checksum next to the precompiled header, by which ccache recognises it in any build folder. CMake writes the
-# name of the header into a file of the build folder, so it is a relative one: the same in all clones.
+# CMake writes the name of the header into a file of the build folder, so it is a relative one: the same in all clones,
+# which then share the compiler cache.
 function(rollcall_precompile target header)
   file(RELATIVE_PATH name ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir ${header})
   target_precompile_headers(${target} PRIVATE "\"${name}\"")
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${header})
-  file(SHA256 ${header} sum)
-  foreach(ending pch gch)
-    file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.${ending}.sum
-         CONTENT "${target} ${sum} Qt ${Qt6_VERSION} GTest ${GTest_VERSION}\n")
-  endforeach()
   if((CMAKE_BUILD_TYPE STREQUAL "Debug" OR ROLLCALL_UNOPTIMISED) AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang"
      AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
     # The header's inline functions are compiled once, into an object of this target, and not in every unit again.
