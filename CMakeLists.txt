@@ -19,6 +19,7 @@ option(ROLLCALL_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanit
 option(ROLLCALL_ALL_CHECKS "With sanitizers, also check alignment, dynamic types and pointer arithmetic" OFF)
 option(ROLLCALL_FUZZ "Build the fuzz targets (needs clang)" OFF)
 option(ROLLCALL_TESTS "Build the tests" OFF)
+option(ROLLCALL_ONLY_LISTED "Of the tests, build only those in tests/support/Sanitized.cmake" OFF)
 option(ROLLCALL_BENCHMARKS "Build the benchmarks" OFF)
 option(ROLLCALL_UNITY "Compile the files of a library together" ON)
 option(ROLLCALL_WERROR "Treat warnings as errors" OFF)

@@ -57,48 +57,17 @@ add_library(rollcall_test_health STATIC support/FindingSamples.cpp)
 target_link_libraries(rollcall_test_health PUBLIC rollcall_test_base rollcall_diagnosis Qt6::Sql)
 rollcall_precompile(rollcall_test_health ${CMAKE_CURRENT_SOURCE_DIR}/support/pch_health.h)
 
-# One program for each room, linking that room alone: a room that needs one above it does not link here.
-foreach(room base platform redaction stacks demo)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
-    rollcall_test(unit_${room} unit/${room} LIBRARIES rollcall_${room} rollcall_test_base)
-  endif()
-endforeach()
-foreach(room cluster secrets net host probe gossip)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
-    rollcall_test(unit_${room} unit/${room} LIBRARIES rollcall_${room} rollcall_test_net)
-  endif()
-endforeach()
-foreach(room health diagnosis history guide bundle notify products watch report setup commands)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
-    rollcall_test(unit_${room} unit/${room} PRECOMPILED rollcall_test_health
-                  LIBRARIES rollcall_${room} rollcall_test_health rollcall_test_net)
-  endif()
-endforeach()
-# It checks what the state's headers leave undefined.
-set_source_files_properties(unit/health/StateTypesTest.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-
 # What is left of a test on the disk, read with nothing hidden by how it is packed.
 add_library(rollcall_test_stored STATIC support/StoredText.cpp)
 target_link_libraries(rollcall_test_stored PUBLIC rollcall_test_base rollcall_history)
 target_precompile_headers(rollcall_test_stored REUSE_FROM rollcall_test_base)
 add_executable(find_secrets support/find_secrets.cpp)
 target_link_libraries(find_secrets PRIVATE rollcall_test_stored)
-if(TARGET unit_history)
-  target_link_libraries(unit_history PRIVATE rollcall_test_stored)
-  add_dependencies(unit_history find_secrets)
-endif()
 
 # Real recordings, in virtual time.
 add_library(rollcall_test_watch STATIC support/RecordingMaker.cpp)
 target_link_libraries(rollcall_test_watch PUBLIC rollcall_test_net rollcall_test_stored rollcall_watch)
 target_precompile_headers(rollcall_test_watch REUSE_FROM rollcall_test_health)
-if(TARGET unit_watch)
-  target_link_libraries(unit_watch PRIVATE rollcall_test_watch)
-  target_link_libraries(unit_report PRIVATE rollcall_test_watch)
-endif()
-# Watches of days and weeks take as long as all other tests of that room, so they run beside them.
-rollcall_test(unit_longwatch unit/longwatch PRECOMPILED rollcall_test_health
-              LIBRARIES rollcall_test_watch rollcall_test_health)
 
 # States made by hand, and clusters without an engine: for models, pages, pictures and the benchmarks of the board.
 add_library(rollcall_test_state STATIC support/StateFixtures.cpp support/BeliefFixtures.cpp support/FixtureClusters.cpp
@@ -106,83 +75,93 @@ add_library(rollcall_test_state STATIC support/StateFixtures.cpp support/BeliefF
 target_link_libraries(rollcall_test_state PUBLIC rollcall_test_watch rollcall_test_health rollcall_models)
 target_precompile_headers(rollcall_test_state REUSE_FROM rollcall_test_health)
 
-rollcall_test(unit_period unit/period PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state rollcall_report)
-rollcall_test(unit_alerts unit/alerts PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state)
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/models)
-  rollcall_test(models models PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state Qt6::Test)
-endif()
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/ui)
-  rollcall_test(window ui GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_state Qt6::Test)
-  # tests/screens: a picture of every page.
-  file(GLOB screen_sources CONFIGURE_DEPENDS screens.d/*.cpp screens.d/*.h)
-  add_executable(screens ${screen_sources} support/ScriptedPrompts.h)
-  target_link_libraries(screens PRIVATE rollcall_ui rollcall_test_state Qt6::Test)
-  target_precompile_headers(screens REUSE_FROM rollcall_test_main_gui)
-  # What that header leaves to its owner, but not the owner's main().
-  target_sources(screens PRIVATE $<FILTER:$<TARGET_OBJECTS:rollcall_test_main_gui>,INCLUDE,shared_code>)
-endif()
-
 # Scenes with a real desktop's parts: an X server, a bus, a notification daemon.
 add_library(rollcall_test_desktop STATIC support/DesktopScene.cpp support/DesktopScene.h)
 target_link_libraries(rollcall_test_desktop PUBLIC rollcall_test_base Qt6::DBus)
 target_precompile_headers(rollcall_test_desktop REUSE_FROM rollcall_test_base)
 
+include(support/Sanitized.cmake)
+
+# One program for each room, linking that room alone: a room that needs one above it does not link here.
+foreach(room base platform redaction stacks document trial demo)
+  rollcall_test(unit/${room} LIBRARIES rollcall_${room} rollcall_test_base)
+endforeach()
+foreach(room cluster secrets net host probe gossip postgres)
+  rollcall_test(unit/${room} LIBRARIES rollcall_${room} rollcall_test_net)
+endforeach()
+foreach(room health diagnosis incidents history logs audit products guide bundle notify kube trust watch setup alerts
+             report commands)
+  rollcall_test(unit/${room} PRECOMPILED rollcall_test_health
+                LIBRARIES rollcall_${room} rollcall_test_health rollcall_test_net)
+endforeach()
+rollcall_test(unit/models PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state Qt6::Test)
+rollcall_test(unit/ui GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_state Qt6::Test)
+# Some tests need more: logs are judged as opened files are, and pods by the plans that they lead to.
+target_link_libraries(unit_logs PRIVATE rollcall_bundle)
+target_include_directories(unit_logs PRIVATE unit/bundle)
+target_link_libraries(unit_kube PRIVATE rollcall_guide)
+find_package(PostgreSQL REQUIRED)
+target_link_libraries(unit_postgres PRIVATE PostgreSQL::PostgreSQL)
+target_link_libraries(unit_history PRIVATE rollcall_test_stored)
+add_dependencies(unit_history find_secrets)
+target_link_libraries(unit_watch PRIVATE rollcall_test_watch rollcall_demo)
+target_link_libraries(unit_alerts PRIVATE rollcall_test_state)
+target_link_libraries(unit_report PRIVATE rollcall_test_state)
+# It checks what the state's headers leave undefined.
+set_source_files_properties(unit/health/StateTypesTest.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+
+# A picture of every page.
+file(GLOB screen_sources CONFIGURE_DEPENDS scripts/pictures/screens.d/*.cpp scripts/pictures/screens.d/*.h)
+add_executable(screens ${screen_sources} support/ScriptedPrompts.h)
+target_link_libraries(screens PRIVATE rollcall_ui rollcall_test_state Qt6::Test)
+target_include_directories(screens PRIVATE scripts/pictures)
+target_precompile_headers(screens REUSE_FROM rollcall_test_main_gui)
+# What that header leaves to its owner, but not the owner's main().
+target_sources(screens PRIVATE $<FILTER:$<TARGET_OBJECTS:rollcall_test_main_gui>,INCLUDE,shared_code>)
+
 # Tests with real parts: nginx, a keyring daemon, serf's agents, this program as two processes.
-foreach(subject net host secrets gossip history notify commands guide bundle report)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/live/${subject})
-    rollcall_test(live_${subject} live/${subject} PRECOMPILED rollcall_test_health
-                  LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
-  endif()
+foreach(subject net host secrets gossip history notify commands guide bundle report access)
+  rollcall_test(live/${subject} PRECOMPILED rollcall_test_health
+                LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
 endforeach()
 target_link_libraries(live_history PRIVATE rollcall_test_watch rollcall_alerts)
-if(TARGET live_commands)
-  target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_models rollcall_test_stored)
-endif()
-# Faults of parts and activities, pairs of faults, and recordings of real ones, in virtual time.
-rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health
-              LIBRARIES rollcall_commands rollcall_test_health)
-# Every other fault of the built-in cluster: in a check, in a watch and on the board.
-rollcall_test(live_access live/access PRECOMPILED rollcall_test_health
-              LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
-rollcall_test(live_users live/users LIBRARIES rollcall_commands rollcall_test_net)
-rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Test)
+target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_models rollcall_test_stored)
 # The guide of the command beside that of the window.
 target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)
-if(TARGET live_secrets)
-  # They fill and lock the keychain that the store under test reads.
-  target_link_libraries(live_secrets PRIVATE Qt6::DBus qt6keychain)
-endif()
-if(TARGET live_notify)
-  # They ask a real notification daemon what it shows.
-  target_link_libraries(live_notify PRIVATE rollcall_notify rollcall_test_desktop)
-endif()
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/live/desktop)
-  # The window with its notices and its icon in a real tray.
-  rollcall_test(live_desktop live/desktop GUI
-                LIBRARIES rollcall_ui rollcall_test_state rollcall_test_desktop Qt6::Test)
-endif()
+# They fill and lock the keychain that the store under test reads.
+target_link_libraries(live_secrets PRIVATE Qt6::DBus qt6keychain)
+# They ask a real notification daemon what it shows.
+target_link_libraries(live_notify PRIVATE rollcall_notify rollcall_test_desktop)
+# Faults of parts and activities, pairs of faults, and recordings of real ones, in virtual time.
+rollcall_test(live/faults PRECOMPILED rollcall_test_health LIBRARIES rollcall_commands rollcall_test_health)
+# Watches of days and weeks, in virtual time.
+rollcall_test(live/longwatch PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_watch rollcall_test_health)
+# What a watch says, against the log of simulated users.
+rollcall_test(live/users LIBRARIES rollcall_commands rollcall_test_net)
+# Every other fault of the built-in cluster: in a check, in a watch and on the board.
+rollcall_test(live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Test)
+# The window with its notices and its icon in a real tray.
+rollcall_test(live/desktop GUI LIBRARIES rollcall_ui rollcall_test_state rollcall_test_desktop Qt6::Test)
 # The setup dialogs against the built-in cluster, and against nginx behind sshd and proxies.
-rollcall_test(live_setup live/setup GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net Qt6::Test)
+rollcall_test(live/setup GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net Qt6::Test)
 target_sources(live_setup PRIVATE live/gossip/Namespace.cpp live/gossip/SerfCluster.cpp)
-# What the last release stored and printed, against today's program.
-rollcall_test(live_released live/released GUI
-              LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Network)
+# What the releases stored and printed, against today's program.
+rollcall_test(live/released GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Network)
 foreach(subject gossip history commands guide bundle report released setup)
-  if(TARGET live_${subject})
-    add_dependencies(live_${subject} rollcall)
-  endif()
+  add_dependencies(live_${subject} rollcall)
 endforeach()
+add_custom_target(live_accessibility DEPENDS rollcall)
+add_custom_target(live_alerts DEPENDS rollcall)
+
 # The fuzz targets on their stored inputs.
-rollcall_test(corpus fuzz/replay PRECOMPILED rollcall_test_health
+rollcall_test(fuzz/replay PRECOMPILED rollcall_test_health
               LIBRARIES rollcall_core rollcall_alerts rollcall_setup rollcall_test_health)
 file(GLOB fuzz_targets RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS fuzz/*Fuzz.cpp)
 foreach(source IN LISTS fuzz_targets)
   string(REGEX REPLACE "^fuzz/|Fuzz.cpp$" "" name ${source})
   string(TOLOWER ${name} name)
   configure_file(fuzz/replay/Target.cpp.in corpus/${name}.cpp @ONLY)
-  target_sources(corpus PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/corpus/${name}.cpp)
+  target_sources(fuzz_replay PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/corpus/${name}.cpp)
 endforeach()
-add_custom_target(live_accessibility DEPENDS rollcall)
-add_custom_target(live_alerts DEPENDS rollcall)
 
-include(Schedule.cmake)
+include(support/Schedule.cmake)

@@ -38,18 +38,13 @@ std::string textInSight(const QWidget &card, const QString &name)
     return text.remove(u'\u200b').toStdString();
 }
 
-/// Which half of the faults, so that two processes share the work.
-using EveryFault = testing::TestWithParam<int>;
-INSTANTIATE_TEST_SUITE_P(Half, EveryFault, testing::Values(0, 1));
-
-TEST_P(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
+TEST(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
 {
     const QTemporaryDir scratch;
     QSettings settings(scratch.filePath(u"settings.ini"_s), QSettings::IniFormat);
     Theme theme(*qApp, settings);
     std::vector<std::pair<std::string, ClusterStatePtr>> states;
-    for (int i = GetParam(); i < std::ssize(Faults); i += 2) {
-        const FaultRow &fault = Faults[i];
+    for (const FaultRow &fault : Faults) {
         expectCheckSays(fault.name + (fault.part < Part::Proxy ? u":node2"_s : QString()), fault.check);
         ClusterStatePtr &state = states.emplace_back(fault.name.data(), nullptr).second;
         ASSERT_NO_FATAL_FAILURE(expectOneProblemEach(3, {&fault}, &state));

@@ -30,24 +30,19 @@ bool areIndependent(const FaultRow &a, const FaultRow &b, int nodes)
 class OneProblem : public testing::TestWithParam<int>
 {};
 
-/// The number of nodes, and which half of the cases, so that two processes get equal work.
-class OneProblemInHalves : public testing::TestWithParam<std::pair<int, int>>
-{};
-
 /// live/board has them on three nodes.
-using OneProblemAmongMany = OneProblemInHalves;
+using OneProblemAmongMany = OneProblem;
 
 TEST_P(OneProblemAmongMany, ForEachFault)
 {
-    const auto [nodes, half] = GetParam();
-    for (int i = half; i < std::ssize(Faults); i += 2)
-        expectOneProblemEach(nodes, {&Faults[i]});
+    for (const FaultRow &fault : Faults)
+        expectOneProblemEach(GetParam(), {&fault});
 }
 
 /// ROLLCALL_SEED draws other pairs.
-TEST_P(OneProblemInHalves, ForEachOfTwoIndependentFaults)
+TEST_P(OneProblem, ForEachOfTwoIndependentFaults)
 {
-    const auto [nodes, half] = GetParam();
+    const int nodes = GetParam();
     std::mt19937 random(unsigned(nodes + qEnvironmentVariableIntValue("ROLLCALL_SEED")));
     for (int pairs = 0; pairs < 15;) {
         const FaultRow &first = Faults[random() % std::size(Faults)];
@@ -55,8 +50,8 @@ TEST_P(OneProblemInHalves, ForEachOfTwoIndependentFaults)
         // An island or a link that begins at node1 would include node2.
         if (second.part == Part::Island || second.part == Part::Link || !areIndependent(first, second, nodes))
             continue;
-        if (pairs++ % 2 == half)
-            expectOneProblemEach(nodes, {&first, &second});
+        ++pairs;
+        expectOneProblemEach(nodes, {&first, &second});
     }
 }
 
@@ -104,9 +99,7 @@ TEST_P(OneProblem, NoneForWhatIsHarmless)
 
 INSTANTIATE_TEST_SUITE_P(Three, OneProblem, testing::Values(3));
 INSTANTIATE_TEST_SUITE_P(Twelve, OneProblem, testing::Values(12));
-INSTANTIATE_TEST_SUITE_P(Three, OneProblemInHalves, testing::Values(std::pair(3, 0), std::pair(3, 1)));
-INSTANTIATE_TEST_SUITE_P(Twelve, OneProblemInHalves, testing::Values(std::pair(12, 0), std::pair(12, 1)));
-INSTANTIATE_TEST_SUITE_P(Twelve, OneProblemAmongMany, testing::Values(std::pair(12, 0), std::pair(12, 1)));
+INSTANTIATE_TEST_SUITE_P(Twelve, OneProblemAmongMany, testing::Values(12));
 
 } // namespace
 } // namespace rollcall::test

@@ -103,7 +103,7 @@ protected:
         const Result<ClusterFile> file = ClusterFile::load(savedPath);
         return file ? file.value() : ClusterFile();
     }
-    /// For tests/screens, which sets the variable to a path with %1 for the name.
+    /// For tests/run screens, which sets the variable to a path with %1 for the name.
     void picture(const char *name)
     {
         const QString pattern = qEnvironmentVariable("SETUP_PICTURES");

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is too much to read is named. tests/large-files runs the program itself under a limit.
+// What is too much to read is named. tests/run large-files runs the program itself under a limit.
 #include "MemoryContent.h"
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/findings/Judging.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/inspection/ProxyReader.h"
 #include "diagnosis/Diagnosis.h"
-#include "unit/guide/AuditScenario.h"
+#include "unit/audit/AuditScenario.h"
 
 using namespace Qt::StringLiterals;
 

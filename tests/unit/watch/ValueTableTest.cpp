@@ -5,8 +5,8 @@
 #include "health/state/Workload.h"
 #include "kube/Summary.h"
 #include "products/mattermost/Mattermost.h"
+#include "unit/audit/AuditScenario.h"
 #include "unit/bundle/MemoryContent.h"
-#include "unit/guide/AuditScenario.h"
 
 using namespace Qt::StringLiterals;
 
