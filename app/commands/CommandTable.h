@@ -24,7 +24,7 @@ struct CommandRow
     QLatin1StringView usage = {};
     QLatin1StringView summary = {};
     QLatin1StringView details = {};
-    std::array<Example, 2> examples = {}; ///< `tests/run help` runs them
+    std::array<Example, 2> examples = {}; ///< `tests/run manual` runs them
 };
 
 /// Null if there is no such command.
