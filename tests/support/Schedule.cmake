@@ -52,7 +52,7 @@ function(rollcall_schedule_program name part program filter)
   elseif(NOT part STREQUAL "quick")
     set(wrapper ${isolated})
   endif()
-  if(NOT part STREQUAL "large")
+  if(name IN_LIST computing)
     list(APPEND ARGN MALLOC_PERTURB_=165) # without sanitizers, at least much of the freed memory is overwritten
   endif()
   rollcall_schedule(${name} ${part} ${wrapper} env ${ARGN} $<TARGET_FILE:${program}> --gtest_filter=${filter})

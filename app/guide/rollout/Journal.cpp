@@ -160,7 +160,7 @@ Result<Journal> Journal::openHere(const QString &path)
     QFile reader;
     if (!reader.open(journal.m_file->descriptor(), QFile::ReadOnly, QFile::DontCloseHandle))
         return Error{u"journal.unreadable"_s, u"%1 cannot be read: %2"_s.arg(path, reader.errorString())};
-    Result<Content> content = readLines(reader.read(Largest), path);
+    Result<Content> content = readLines(reader.read(std::min(reader.size(), Largest)), path);
     if (!content)
         return content.error();
     journal.m_entries = std::move(content.value().entries);

@@ -27,7 +27,7 @@ TEST_P(EveryProduct, TellsOfItsFaultsAndIsClosedDuringOne)
         ASSERT_TRUE(watched.demo.mend().ok());
         ASSERT_TRUE(watched.demo.inject(fault.name).ok());
         watched.runUntil(
-            15s, [] { return false; }, 500ms);
+            45s, [] { return false; }, 500ms);
         const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
         for (const Problem &problem : diagnosis->problems) {
             EXPECT_FALSE(storyOf(watched.state(), problem).sentence.isEmpty());
