@@ -19,9 +19,12 @@ set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(live_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")
 # It waits for minutes, so it is divided among this many processes.
 set(live_commands_shards 4)
-# A test that computes takes a core. So do all of these parts, and these tests of other parts; the rest mostly wait.
+# A test that computes takes a core: all of these parts, and these tests of other parts.
 set(computing_parts quick sanitized large)
 set(computing fuzz_replay live_board live_faults live_longwatch live_released live_users packages)
+# These compute about half of the time, and take half a core. The rest mostly wait, and take a quarter.
+set(half_parts safety root hosts databases containers typed)
+set(half unit_guide)
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(isolated ${here}/support/isolated)
@@ -29,13 +32,14 @@ set(isolated ${here}/support/isolated)
 # rollcall_schedule(NAME PART COMMAND...)
 # Those that wait start first, the longest kind before the others: the short ones that compute fill the cores to the end.
 function(rollcall_schedule name part)
-  set(slots 1) # tests/run has three for each core
+  set(slots 1) # tests/run has four for each core, and two more for those that wait
   set(cost 2)
-  if(part IN_LIST computing_parts OR name IN_LIST computing)
-    set(slots 3)
-    set(cost 1)
-  elseif(part MATCHES "^(safety|root)$")
+  if(part IN_LIST half_parts OR name IN_LIST half)
+    set(slots 2)
     set(cost 3)
+  elseif(part IN_LIST computing_parts OR name IN_LIST computing)
+    set(slots 4)
+    set(cost 1)
   endif()
   add_test(NAME ${name} COMMAND ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS ${part} PROCESSORS ${slots} COST ${cost} ENVIRONMENT
