@@ -46,7 +46,10 @@ Result<void> GoroutinesCommand::start()
         runInBackground<Result<FoundDumps>>(
             this, [paths = m_invocation.files] { return unlessOutOfMemory([&] { return dumpsOfFiles(paths); }); },
             [this](Result<FoundDumps> &&found) {
-                show(found ? std::move(found).value() : FoundDumps{{}, {found.error().message}});
+                if (found)
+                    show(found.value());
+                else
+                    show(FoundDumps{{}, {found.error().message}});
             });
         return {};
     }

@@ -20,7 +20,7 @@ static std::optional<QString> quotableSetting(const ConfigFact &config, const QS
 {
     if (!config.values.contains(key))
         return std::nullopt;
-    const QString value = config.values[key];
+    QString value = config.values[key];
     if (isLiteral(config, key) &&
         (value == u"true" || value == u"false" || !key.startsWith(u"PluginSettings.Plugins.")))
         return value;

@@ -365,7 +365,7 @@ void ProcessStory::take(std::size_t row)
 std::pair<std::optional<std::size_t>, std::optional<std::size_t>> ProcessStory::startsAround(std::size_t row) const
 {
     const auto next = std::ranges::upper_bound(moments, row, {}, &Moment::row);
-    const auto firstStart = [](auto from, auto to) {
+    const auto firstStart = [](const auto &from, const auto &to) {
         const auto found = std::ranges::find(from, to, RunEvent::Starts, &Moment::event);
         return found == to ? std::nullopt : std::optional(found->row);
     };

@@ -168,6 +168,7 @@ std::vector<ServerQuote> quotesSince(LogQuotes &errors, const LogIndex &logs, co
     // A proxy or a database has a log of its own, but a peer's errors are not this node's.
     const LogEntry *own = cause.row < 0 ? nullptr : &logs[std::size_t(cause.row)];
     std::vector<bool> isConcerned;
+    isConcerned.reserve(std::size_t(logs.nodes.size()));
     for (qsizetype node = 0; node < logs.nodes.size(); ++node)
         isConcerned.push_back(cause.nodes.isEmpty() || cause.nodes.contains(logs.nodes[node]) ||
                               (own && logs.products[own->node] != logs.products[node]));

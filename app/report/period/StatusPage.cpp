@@ -8,6 +8,7 @@
 #include "document/HtmlWriter.h"
 #include "health/activities/Activity.h"
 #include "health/activities/ActivityStates.h"
+#include "history/CborMap.h"
 #include "history/StoredHistory.h"
 #include "report/period/Availability.h"
 
