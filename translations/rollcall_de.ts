@@ -18592,6 +18592,14 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>der Canary schreibt auf {nodes} als Person, daher zählen seine gelöschten Beiträge zu den 10.000 Nachrichten, die Entry anzeigt</translation>
     </message>
+    <message>
+        <source>PostgreSQL {version} is new enough.</source>
+        <translation>PostgreSQL {version} ist neu genug.</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
+        <translation>Dies ist PostgreSQL {version}, das Upgrade braucht aber mindestens {expected}. Aktualisieren Sie zuerst die Datenbank.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -18592,6 +18592,14 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>el canary publica como una persona en {nodes}, así que sus mensajes eliminados cuentan entre los 10 000 que muestra Entry</translation>
     </message>
+    <message>
+        <source>PostgreSQL {version} is new enough.</source>
+        <translation>PostgreSQL {version} es lo bastante reciente.</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
+        <translation>Esto es PostgreSQL {version}, pero la actualización necesita la versión {expected} o posterior. Actualice primero la base de datos.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

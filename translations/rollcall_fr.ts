@@ -18592,6 +18592,14 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>le canari publie en tant que personne sur {nodes}, donc ses messages supprimés comptent parmi les 10 000 qu’affiche Entry</translation>
     </message>
+    <message>
+        <source>PostgreSQL {version} is new enough.</source>
+        <translation>PostgreSQL {version} est assez récent.</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
+        <translation>Il s’agit de PostgreSQL {version}, mais la mise à niveau exige la version {expected} ou ultérieure. Mettez d’abord à niveau la base de données.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -18371,6 +18371,14 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>{nodes}でカナリアが一般ユーザーとして投稿しているため、削除済みの投稿もEntryで表示できる10,000件に数えられます</translation>
     </message>
+    <message>
+        <source>PostgreSQL {version} is new enough.</source>
+        <translation>PostgreSQL {version} は要件を満たしています。</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
+        <translation>PostgreSQL {version} が動作していますが、アップグレードには {expected} 以降が必要です。先にデータベースをアップグレードしてください。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

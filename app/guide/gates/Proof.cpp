@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QRegularExpression>
+#include <QVersionNumber>
 #include <algorithm>
 #include <array>
 
@@ -27,13 +28,14 @@ struct Row
     ProofKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 7> rows{{
+constexpr std::array<Row, 8> rows{{
     {ProofKind::DatabaseBackup, "database-backup"_L1},
     {ProofKind::MysqlBackup, "mysql-backup"_L1},
     {ProofKind::Checksum, "checksum"_L1},
     {ProofKind::InstalledVersion, "installed-version"_L1},
     {ProofKind::ProxyConfig, "proxy-config"_L1},
     {ProofKind::Checkpoint, "checkpoint"_L1},
+    {ProofKind::PostgresVersion, "postgres-version"_L1},
     {ProofKind::Output, "output"_L1},
 }};
 
@@ -155,6 +157,22 @@ ProofResult judgeVersion(const QStringList &lines, const QString &expected)
     return good(QT_TRANSLATE_NOOP("Wording", "The installed version is {version}."), {{u"version"_s, version}});
 }
 
+ProofResult judgePostgres(const QStringList &lines, const QString &least)
+{
+    // `15.8 (Debian 15.8-1)`, `postgres (PostgreSQL) 13.21` or `PostgreSQL 16.4 on x86_64`, but not the client's.
+    const QString version =
+        capturedIn(lines, uR"(^\s*(?:postgres \(PostgreSQL\) |PostgreSQL )?(\d{1,2}(?:\.\d{1,3}){1,2})(?:\s|$))"_s)
+            .value(0);
+    if (version.isEmpty())
+        return bad(QT_TRANSLATE_NOOP("Wording", "No line of this output contains the version."));
+    const QJsonObject values{{u"version"_s, version}, {u"expected"_s, least}};
+    return QVersionNumber::fromString(version) >= QVersionNumber::fromString(least)
+               ? good(QT_TRANSLATE_NOOP("Wording", "PostgreSQL {version} is new enough."), values)
+               : bad(QT_TRANSLATE_NOOP("Wording", "This is PostgreSQL {version}, but the upgrade needs {expected} or "
+                                                  "later. Upgrade the database first."),
+                     values);
+}
+
 ProofResult judgeProxyConfig(const QStringList &lines)
 {
     const auto has = [&lines](QLatin1StringView text) {
@@ -246,6 +264,8 @@ ProofResult judgeProof(ProofKind kind, const QString &pasted, const QString &exp
         return judgeProxyConfig(lines);
     case ProofKind::Checkpoint:
         return judgeCheckpoint(lines);
+    case ProofKind::PostgresVersion:
+        return judgePostgres(lines, expected);
     case ProofKind::Output:
         return judgeOutput(lines, expected);
     }

@@ -18,6 +18,7 @@ enum class ProofKind {
     ProxyConfig,      ///< `nginx -t`
     MysqlBackup,      ///< the comments of a dump by `mysqldump`
     Checkpoint,       ///< `pg_controldata` of a stopped server
+    PostgresVersion,  ///< as the server or its program prints it; `expected` is the least that will do
     Output, ///< of any command. It has each line of `expected`; after a `!` stands what no line may begin with
 };
 QString proofKindName(ProofKind kind); ///< `database-backup`

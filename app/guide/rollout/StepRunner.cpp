@@ -3,7 +3,7 @@
 #include "guide/rollout/StepRunner.h"
 
 #include "cluster/RuleSettings.h"
-#include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/RunProofs.h"
 #include "guide/rollout/StepAdvice.h"
 #include "host/RemoteRun.h"
 #include "host/UserTerminal.h"
@@ -21,42 +21,6 @@ namespace {
 // Of a long output, the journal keeps the beginning and the end.
 constexpr qsizetype HeadLength = 100'000;
 constexpr qsizetype TailLength = 8000;
-
-/// The successful runs of the current step, by command. Running a command again voids it and all after it.
-std::map<std::size_t, const CommandRun *> successes(const RolloutState &state)
-{
-    std::map<std::size_t, const CommandRun *> found;
-    for (const CommandRun &run : state.runs) {
-        if (run.step != state.current()->id || run.formerCommand)
-            continue;
-        found.erase(found.lower_bound(run.command), found.end());
-        if (run.hasSucceeded())
-            found.emplace(run.command, &run);
-    }
-    return found;
-}
-
-/// A part of the command whose output the proof is.
-QLatin1StringView sourceOf(ProofKind proof)
-{
-    switch (proof) {
-    case ProofKind::DatabaseBackup:
-        return "pg_restore -l"_L1;
-    case ProofKind::MysqlBackup:
-        return "Dump completed"_L1;
-    case ProofKind::ProxyConfig:
-        return "nginx -t"_L1;
-    case ProofKind::Checkpoint:
-        return "pg_controldata"_L1;
-    case ProofKind::Checksum:
-        return "sha256sum -c"_L1;
-    case ProofKind::InstalledVersion:
-        return "mattermost version"_L1;
-    case ProofKind::Output:
-        return ""_L1;
-    }
-    return {};
-}
 
 template <class Commands>
 bool handToTerminal(const Commands &commands)
@@ -134,7 +98,7 @@ StepOffer StepRunner::offer(bool isWhole) const
             offer.commands.push_back({i, command.host, {login, m_file->jumpHost, command.run}});
         offer.isInteractive = offer.isInteractive || command.run.contains("sudoedit "_L1);
     }
-    const auto done = successes(state);
+    const auto done = successesOf(state);
     const auto first =
         std::ranges::find_if(offer.commands, [&done](const auto &each) { return !done.contains(each.index); });
     offer.isRepeat = first == offer.commands.end();
@@ -276,50 +240,9 @@ void StepRunner::end(RunStatus status, int exitStatus)
     m_queue.clear();
     if (isRecorded) {
         Q_EMIT stopped();
-        run.hasSucceeded() ? proveByOutput() : rejectProofs(m_rollout.state().runs.back());
+        judgeRuns(m_rollout, m_clock.utc());
     }
     Q_EMIT changed();
-}
-
-/// After a command that failed, a plain yes must not stand in for its output.
-void StepRunner::rejectProofs(const CommandRun &failed)
-{
-    const GuideText outcome = outcomeText(failed);
-    if (failed.status != RunStatus::Exited || !m_rollout.state().current())
-        return;
-    for (const Gate &gate : m_rollout.state().current()->exit) {
-        if (gate.kind == GateKind::Proved)
-            std::ignore = m_rollout.proveByRun(gate.id, {false, outcome});
-    }
-}
-
-/// Saves the pasting, if every command of the step ran here. Each host has to pass by its own output.
-void StepRunner::proveByOutput()
-{
-    if (!m_rollout.state().current())
-        return;
-    const ProcedureStep &step = *m_rollout.state().current();
-    const auto done = successes(m_rollout.state());
-    if (done.size() != step.commands.size())
-        return;
-    std::map<QString, QString> outputs; // by gate
-    for (const Gate &gate : step.exit) {
-        for (const auto &[index, run] : done) {
-            if (gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
-                continue;
-            outputs[gate.id] = run->output;
-            if (!judgeProof(gate.proof, run->output, gate.expected, m_clock.utc()).isGood)
-                break;
-        }
-    }
-    for (const auto &[gate, output] : outputs)
-        std::ignore = m_rollout.prove(gate, output);
-    const GuideText succeeded{
-        .text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Every command of the step succeeded on its host."))};
-    for (const Gate &gate : step.exit) {
-        if (gate.isProvenByRun)
-            std::ignore = m_rollout.proveByRun(gate.id, {true, succeeded});
-    }
 }
 
 } // namespace rollcall

@@ -81,8 +81,6 @@ private:
     void attach(const RemoteCommand &command);
     void takeOutput(const QString &lines);
     void end(RunStatus status, int exitStatus);
-    void proveByOutput();
-    void rejectProofs(const CommandRun &failed);
 
     Rollout &m_rollout;
     Clock &m_clock;

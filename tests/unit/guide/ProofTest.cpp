@@ -47,6 +47,18 @@ TEST(Proof, ABackupIsOfTheRightDatabaseAndNewAndHoldsThePosts)
     EXPECT_FALSE(backup({}).isGood);
 }
 
+TEST(Proof, NobodyIsAskedWhetherADatabaseIsNewEnough)
+{
+    const auto atLeast14 = [](const QString &text) { return judge(ProofKind::PostgresVersion, text, u"14"_s); };
+    for (const QString &text : {u"15.18 (Debian 15.18-0+deb12u1)\n"_s, u"postgres (PostgreSQL) 14.0\r\n"_s,
+                                u" server_version\n----\n 17.2\n(1 row)\n"_s, u"PostgreSQL 16.4 on x86_64"_s})
+        EXPECT_TRUE(atLeast14(text).isGood) << text.toStdString();
+    EXPECT_EQ(atLeast14(u"postgres (PostgreSQL) 13.21\n"_s).evidence.english(),
+              u"This is PostgreSQL 13.21, but the upgrade needs 14 or later. Upgrade the database first.");
+    for (const QString &text : {u"9.6.24"_s, u"psql (PostgreSQL) 15.18"_s, u"sudo: unknown user postgres"_s})
+        EXPECT_FALSE(atLeast14(text).isGood) << text.toStdString();
+}
+
 TEST(Proof, HalfADumpIsNoBackup)
 {
     const QString contents = listing(u"2026-12-17 09:30:00 UTC"_s).remove(u"The whole dump was read."_s);

@@ -23,7 +23,7 @@ inline QString listingOfDump(const QDateTime &utc)
 class RolloutBench
 {
 public:
-    explicit RolloutBench(int nodes = 2) : cluster(nodes) {}
+    explicit RolloutBench(int nodes = 2, const SimulatedCluster::Describe &describe = {}) : cluster(nodes, describe) {}
 
     ProcedurePlan plan(const QString &procedure, const QString &strategy = {})
     {
@@ -147,6 +147,8 @@ public:
             return u"mattermost-10.12.0-linux-amd64.tar.gz: OK\n"_s;
         case ProofKind::InstalledVersion:
             return u"Version: %1\nBuild Number: %1\n"_s.arg(gate.expected);
+        case ProofKind::PostgresVersion:
+            return gate.expected + u".4\n"_s;
         case ProofKind::MysqlBackup:
         case ProofKind::Output:
         case ProofKind::Checkpoint:

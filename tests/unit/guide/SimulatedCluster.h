@@ -42,9 +42,15 @@ public:
         std::optional<PluginsFact> plugins = {};
     };
 
-    explicit SimulatedCluster(int count) : bench(count, true), nodes(static_cast<std::size_t>(count))
+    /// Completes the cluster file before it is first used.
+    using Describe = std::function<void(ClusterFile &)>;
+
+    explicit SimulatedCluster(int count, const Describe &describe = {})
+        : bench(count, true), nodes(static_cast<std::size_t>(count))
     {
         bench.file.publicUrl = QUrl(u"http://10.0.0.100"_s);
+        if (describe)
+            describe(bench.file);
         if (count < 10)
             sweep(); // so that there is a state to begin with
     }

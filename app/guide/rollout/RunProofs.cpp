@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/rollout/RunProofs.h"
+
+#include "guide/rollout/RolloutReport.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A part of the command whose output the proof is.
+QLatin1StringView sourceOf(ProofKind proof)
+{
+    switch (proof) {
+    case ProofKind::DatabaseBackup:
+        return "pg_restore -l"_L1;
+    case ProofKind::MysqlBackup:
+        return "Dump completed"_L1;
+    case ProofKind::ProxyConfig:
+        return "nginx -t"_L1;
+    case ProofKind::Checkpoint:
+        return "pg_controldata"_L1;
+    case ProofKind::Checksum:
+        return "sha256sum -c"_L1;
+    case ProofKind::InstalledVersion:
+        return "mattermost version"_L1;
+    case ProofKind::PostgresVersion:
+        return "version"_L1;
+    case ProofKind::Output:
+        return ""_L1;
+    }
+    return {};
+}
+
+/// After a command that failed, a plain yes must not stand in for its output.
+void rejectProofs(Rollout &rollout, const CommandRun &failed)
+{
+    const GuideText outcome = outcomeText(failed);
+    if (failed.status != RunStatus::Exited || !rollout.state().current())
+        return;
+    for (const Gate &gate : rollout.state().current()->exit) {
+        if (gate.kind == GateKind::Proved)
+            std::ignore = rollout.proveByRun(gate.id, {false, outcome});
+    }
+}
+
+/// Saves the pasting, if every command of the step ran here. Each host has to pass by its own output.
+void proveByOutput(Rollout &rollout, const QDateTime &utc)
+{
+    if (!rollout.state().current())
+        return;
+    const ProcedureStep &step = *rollout.state().current();
+    const auto done = successesOf(rollout.state());
+    if (done.size() != step.commands.size())
+        return;
+    std::map<QString, QString> outputs; // by gate
+    for (const Gate &gate : step.exit) {
+        for (const auto &[index, run] : done) {
+            if (gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
+                continue;
+            outputs[gate.id] = run->output;
+            if (!judgeProof(gate.proof, run->output, gate.expected, utc).isGood)
+                break;
+        }
+    }
+    for (const auto &[gate, output] : outputs)
+        std::ignore = rollout.prove(gate, output);
+    const GuideText succeeded{
+        .text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Every command of the step succeeded on its host."))};
+    for (const Gate &gate : step.exit) {
+        if (gate.isProvenByRun)
+            std::ignore = rollout.proveByRun(gate.id, {true, succeeded});
+    }
+}
+
+} // namespace
+
+std::map<std::size_t, const CommandRun *> successesOf(const RolloutState &state)
+{
+    std::map<std::size_t, const CommandRun *> found;
+    for (const CommandRun &run : state.runs) {
+        if (run.step != state.current()->id || run.formerCommand)
+            continue;
+        found.erase(found.lower_bound(run.command), found.end());
+        if (run.hasSucceeded())
+            found.emplace(run.command, &run);
+    }
+    return found;
+}
+
+void judgeRuns(Rollout &rollout, const QDateTime &utc)
+{
+    const CommandRun &last = rollout.state().runs.back();
+    last.hasSucceeded() ? proveByOutput(rollout, utc) : rejectProofs(rollout, last);
+}
+
+} // namespace rollcall
