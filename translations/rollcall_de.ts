@@ -17610,10 +17610,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Ergänzen Sie option httpchk im Backend und check in jeder server-Zeile.</translation>
     </message>
     <message>
-        <source>After the restore, on every host</source>
-        <translation>Nach der Wiederherstellung, auf jedem Host</translation>
-    </message>
-    <message>
         <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
         <translation>Sind noch welche offen, kann das Upgrade die Datenbank beschädigen, und das Paket prüft das nicht. Führen Sie die Abfrage in jeder GitLab-Datenbank aus, bei einem externen Server mit psql.</translation>
     </message>
@@ -17722,10 +17718,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Nehmen Sie zuerst Ihre Änderungen an auto_migrate und der Datenbankadresse in gitlab.rb zurück.</translation>
     </message>
     <message>
-        <source>First, on every host</source>
-        <translation>Zuerst, auf jedem Host</translation>
-    </message>
-    <message>
         <source>From outside, a restarted service looks like a rebooted host.</source>
         <translation>Von außen sieht ein neu gestarteter Dienst aus wie ein neu gestarteter Host.</translation>
     </message>
@@ -17816,10 +17808,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
         <translation>Richten Sie die readinessProbe auf Gateways auf /api/am/gateway/v2/server-startup-healthcheck. Testen Sie das zuerst: Unter 4.3.0 ohne Patches schlägt es immer fehl.</translation>
-    </message>
-    <message>
-        <source>Once every host has the old version</source>
-        <translation>Sobald jeder Host die alte Version hat</translation>
     </message>
     <message>
         <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
@@ -18036,10 +18024,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
     <message>
         <source>Copy the new secrets of {nodes} to the other hosts</source>
         <translation>Die neuen Secrets von {nodes} auf die anderen Hosts kopieren</translation>
-    </message>
-    <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
-        <translation>Installieren Sie {from} auf jedem Host, spielen Sie das gesicherte /etc/gitlab zurück und stellen Sie die Sicherung auf {nodes} wieder her. Ersetzen Sie ID durch ihren Namen ohne _gitlab_backup.tar. Umgehen Sie dabei PgBouncer. Verwenden Sie in Docker das Image von {from}. Beim Wiederherstellen geht alles seit der Sicherung verloren; lassen Sie es daher aus, wenn keine Migration begonnen hat.</translation>
     </message>
     <message>
         <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
@@ -18557,10 +18541,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Falls {to} die Daten von PostgreSQL konvertiert hat, das rückgängig machen, solange es noch installiert ist</translation>
     </message>
     <message>
-        <source>Install {from} on every host</source>
-        <translation>{from} auf jedem Host installieren</translation>
-    </message>
-    <message>
         <source>Keep a copy of the old program, unless a complete one exists.</source>
         <translation>Altes Programm sichern, falls es noch keine vollständige Kopie gibt.</translation>
     </message>
@@ -18599,6 +18579,54 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
         <translation>Dies ist PostgreSQL {version}, das Upgrade braucht aber mindestens {expected}. Aktualisieren Sie zuerst die Datenbank.</translation>
+    </message>
+    <message>
+        <source>Begin with the newest patch of {release}.</source>
+        <translation>Beginnen Sie mit dem neuesten Patch von {release}.</translation>
+    </message>
+    <message>
+        <source>{why} Found: {found}. {remedy}</source>
+        <translation>{why} Gefunden: {found}. {remedy}</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. These steps only lead to {stage}, so plan again afterwards to reach {to}.</source>
+        <translation>Jede Etappe ist ein eigenes Upgrade. Diese Schritte führen nur bis {stage}; planen Sie danach erneut, um {to} zu erreichen.</translation>
+    </message>
+    <message>
+        <source>After the restore</source>
+        <translation>Nach der Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Check that {to} runs</source>
+        <translation>Prüfen, ob {to} läuft</translation>
+    </message>
+    <message>
+        <source>Install {from}</source>
+        <translation>{from} installieren</translation>
+    </message>
+    <message>
+        <source>Install {from}, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>Installieren Sie {from}, spielen Sie das gesicherte /etc/gitlab zurück und stellen Sie die Sicherung auf {nodes} wieder her. Ersetzen Sie ID durch ihren Namen ohne _gitlab_backup.tar. Beim Wiederherstellen geht alles seit der Sicherung verloren; lassen Sie es daher aus, wenn keine Migration begonnen hat.</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema.</source>
+        <translation>Alter Code scheitert am endgültigen Schema.</translation>
+    </message>
+    <message>
+        <source>Once all of the above is done, restore the backup, bypassing any PgBouncer</source>
+        <translation>Wenn alles Vorige erledigt ist, die Sicherung wiederherstellen, gegebenenfalls an PgBouncer vorbei</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq</source>
+        <translation>Puma und Sidekiq stoppen</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq. Each part of this step also applies to hosts that are not in the cluster file</source>
+        <translation>Puma und Sidekiq stoppen. Jeder Teil dieses Schritts gilt auch für Hosts, die nicht in der Clusterdatei stehen</translation>
+    </message>
+    <message>
+        <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
+        <translation>gitlab.rb nennt den Port von PgBouncer, und eine Sicherung darüber kann GitLab lahmlegen. Führen Sie gitlab-backup im nächsten Schritt mit GITLAB_BACKUP_PGHOST und GITLAB_BACKUP_PGPORT der primären Datenbank aus. Auch das Paket kann Sicherungen anlegen; behalten Sie daher bis zum Ende eine leere Datei /etc/gitlab/skip-auto-backup.</translation>
     </message>
 </context>
 <context>

@@ -17610,10 +17610,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Añada option httpchk al backend y check a cada línea server.</translation>
     </message>
     <message>
-        <source>After the restore, on every host</source>
-        <translation>Tras restaurar, en cada host</translation>
-    </message>
-    <message>
         <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
         <translation>Actualizar sin que terminen puede dañar la base de datos, y el paquete no lo comprueba. Ejecute la consulta en cada base de datos de GitLab; en un servidor externo, use psql.</translation>
     </message>
@@ -17722,10 +17718,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Primero deshaga en gitlab.rb sus cambios de auto_migrate y de la dirección de la base de datos.</translation>
     </message>
     <message>
-        <source>First, on every host</source>
-        <translation>Primero, en cada host</translation>
-    </message>
-    <message>
         <source>From outside, a restarted service looks like a rebooted host.</source>
         <translation>Desde fuera, un servicio reiniciado no se distingue de un host reiniciado.</translation>
     </message>
@@ -17816,10 +17808,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
         <translation>En los gateways, apunte la readinessProbe a /api/am/gateway/v2/server-startup-healthcheck. Pruébelo antes: siempre falla en 4.3.0 sin parches.</translation>
-    </message>
-    <message>
-        <source>Once every host has the old version</source>
-        <translation>Cuando todos los hosts tengan la versión anterior</translation>
     </message>
     <message>
         <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
@@ -18036,10 +18024,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
     <message>
         <source>Copy the new secrets of {nodes} to the other hosts</source>
         <translation>Copiar los secretos nuevos de {nodes} a los demás hosts</translation>
-    </message>
-    <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
-        <translation>Instale {from} en cada host, reponga el /etc/gitlab guardado y restaure la copia en {nodes}. Sustituya ID por su nombre, sin _gitlab_backup.tar. No pase por PgBouncer. En Docker, use la imagen de {from}. Al restaurar se pierde todo lo posterior a la copia, así que omita la restauración si no ha empezado ninguna migración.</translation>
     </message>
     <message>
         <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
@@ -18557,10 +18541,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Si {to} convirtió los datos de PostgreSQL, deshacerlo mientras siga instalada</translation>
     </message>
     <message>
-        <source>Install {from} on every host</source>
-        <translation>Instalar {from} en cada host</translation>
-    </message>
-    <message>
         <source>Keep a copy of the old program, unless a complete one exists.</source>
         <translation>Guardar una copia del programa anterior, salvo que ya haya una completa.</translation>
     </message>
@@ -18599,6 +18579,54 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
         <translation>Esto es PostgreSQL {version}, pero la actualización necesita la versión {expected} o posterior. Actualice primero la base de datos.</translation>
+    </message>
+    <message>
+        <source>Begin with the newest patch of {release}.</source>
+        <translation>Empiece por el último parche de {release}.</translation>
+    </message>
+    <message>
+        <source>{why} Found: {found}. {remedy}</source>
+        <translation>{why} Encontrado: {found}. {remedy}</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. These steps only lead to {stage}, so plan again afterwards to reach {to}.</source>
+        <translation>Cada etapa es una actualización aparte. Estos pasos solo llevan a {stage}, así que vuelva a planificar después para llegar a {to}.</translation>
+    </message>
+    <message>
+        <source>After the restore</source>
+        <translation>Tras restaurar</translation>
+    </message>
+    <message>
+        <source>Check that {to} runs</source>
+        <translation>Comprobar que se ejecuta {to}</translation>
+    </message>
+    <message>
+        <source>Install {from}</source>
+        <translation>Instalar {from}</translation>
+    </message>
+    <message>
+        <source>Install {from}, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>Instale {from}, reponga el /etc/gitlab guardado y restaure la copia en {nodes}. Sustituya ID por su nombre, sin _gitlab_backup.tar. Al restaurar se pierde todo lo posterior a la copia, así que omita la restauración si no ha empezado ninguna migración.</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema.</source>
+        <translation>El código antiguo falla con el esquema final.</translation>
+    </message>
+    <message>
+        <source>Once all of the above is done, restore the backup, bypassing any PgBouncer</source>
+        <translation>Cuando todo lo anterior esté hecho, restaurar la copia, sin pasar por PgBouncer si lo hay</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq</source>
+        <translation>Detener Puma y Sidekiq</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq. Each part of this step also applies to hosts that are not in the cluster file</source>
+        <translation>Detener Puma y Sidekiq. Cada parte de este paso vale también para los hosts que no están en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
+        <translation>gitlab.rb indica el puerto de PgBouncer, y una copia a través de él puede dejar GitLab fuera de servicio. En el paso siguiente, ejecute gitlab-backup con GITLAB_BACKUP_PGHOST y GITLAB_BACKUP_PGPORT apuntando a la base de datos primaria. El paquete también puede hacer copias, así que mantenga un archivo vacío /etc/gitlab/skip-auto-backup hasta terminar.</translation>
     </message>
 </context>
 <context>

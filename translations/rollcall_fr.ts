@@ -17610,10 +17610,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Ajoutez option httpchk au backend et check à chaque ligne server.</translation>
     </message>
     <message>
-        <source>After the restore, on every host</source>
-        <translation>Après la restauration, sur chaque hôte</translation>
-    </message>
-    <message>
         <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
         <translation>Mettre à niveau avant leur fin peut endommager la base, et le paquet ne le vérifie pas. Lancez la requête dans chaque base de GitLab&#xa0;; pour un serveur externe, utilisez psql.</translation>
     </message>
@@ -17722,10 +17718,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Annulez d’abord dans gitlab.rb vos modifications d’auto_migrate et de l’adresse de la base.</translation>
     </message>
     <message>
-        <source>First, on every host</source>
-        <translation>D’abord, sur chaque hôte</translation>
-    </message>
-    <message>
         <source>From outside, a restarted service looks like a rebooted host.</source>
         <translation>De l’extérieur, un service redémarré ne se distingue pas d’un hôte redémarré.</translation>
     </message>
@@ -17816,10 +17808,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
         <translation>Sur les passerelles, faites pointer la readinessProbe vers /api/am/gateway/v2/server-startup-healthcheck. Testez d’abord&#xa0;: ce contrôle échoue toujours en 4.3.0 sans correctif.</translation>
-    </message>
-    <message>
-        <source>Once every host has the old version</source>
-        <translation>Une fois l’ancienne version sur chaque hôte</translation>
     </message>
     <message>
         <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
@@ -18036,10 +18024,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
     <message>
         <source>Copy the new secrets of {nodes} to the other hosts</source>
         <translation>Copier les nouveaux secrets de {nodes} sur les autres hôtes</translation>
-    </message>
-    <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
-        <translation>Installez {from} sur chaque hôte, remettez le /etc/gitlab sauvegardé et restaurez la sauvegarde sur {nodes}. Remplacez ID par son nom, sans _gitlab_backup.tar. Contournez PgBouncer. Avec Docker, utilisez l’image de {from}. Une restauration efface tout ce qui suit la sauvegarde&#xa0;; ne la faites donc pas si aucune migration n’a commencé.</translation>
     </message>
     <message>
         <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
@@ -18557,10 +18541,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Si {to} a converti les données de PostgreSQL, annuler la conversion tant qu’elle est encore installée</translation>
     </message>
     <message>
-        <source>Install {from} on every host</source>
-        <translation>Installer {from} sur chaque hôte</translation>
-    </message>
-    <message>
         <source>Keep a copy of the old program, unless a complete one exists.</source>
         <translation>Garder une copie de l’ancien programme, sauf s’il en existe une complète.</translation>
     </message>
@@ -18599,6 +18579,54 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
         <translation>Il s’agit de PostgreSQL {version}, mais la mise à niveau exige la version {expected} ou ultérieure. Mettez d’abord à niveau la base de données.</translation>
+    </message>
+    <message>
+        <source>Begin with the newest patch of {release}.</source>
+        <translation>Commencez par le dernier correctif de {release}.</translation>
+    </message>
+    <message>
+        <source>{why} Found: {found}. {remedy}</source>
+        <translation>{why} Trouvé&#xa0;: {found}. {remedy}</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. These steps only lead to {stage}, so plan again afterwards to reach {to}.</source>
+        <translation>Chaque palier est une mise à niveau à part entière. Ces étapes ne mènent qu’à {stage}&#xa0;; refaites ensuite un plan pour atteindre {to}.</translation>
+    </message>
+    <message>
+        <source>After the restore</source>
+        <translation>Après la restauration</translation>
+    </message>
+    <message>
+        <source>Check that {to} runs</source>
+        <translation>Vérifier que {to} est en service</translation>
+    </message>
+    <message>
+        <source>Install {from}</source>
+        <translation>Installer {from}</translation>
+    </message>
+    <message>
+        <source>Install {from}, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>Installez {from}, remettez le /etc/gitlab sauvegardé et restaurez la sauvegarde sur {nodes}. Remplacez ID par son nom, sans _gitlab_backup.tar. Une restauration efface tout ce qui suit la sauvegarde&#xa0;; ne la faites donc pas si aucune migration n’a commencé.</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema.</source>
+        <translation>L’ancien code échoue sur le schéma final.</translation>
+    </message>
+    <message>
+        <source>Once all of the above is done, restore the backup, bypassing any PgBouncer</source>
+        <translation>Une fois tout ce qui précède terminé, restaurer la sauvegarde, sans passer par un éventuel PgBouncer</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq</source>
+        <translation>Arrêter Puma et Sidekiq</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq. Each part of this step also applies to hosts that are not in the cluster file</source>
+        <translation>Arrêter Puma et Sidekiq. Chaque partie de cette étape vaut aussi pour les hôtes absents du fichier du cluster</translation>
+    </message>
+    <message>
+        <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
+        <translation>gitlab.rb indique le port de PgBouncer, et une sauvegarde qui passe par lui peut faire tomber GitLab. À l’étape suivante, lancez gitlab-backup avec GITLAB_BACKUP_PGHOST et GITLAB_BACKUP_PGPORT pointant sur la base primaire. Le paquet peut lui aussi faire des sauvegardes&#xa0;; gardez donc un fichier vide /etc/gitlab/skip-auto-backup jusqu’à la fin.</translation>
     </message>
 </context>
 <context>

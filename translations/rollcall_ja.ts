@@ -17398,10 +17398,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>バックエンドに option httpchk を、各 server 行に check を追加してください。</translation>
     </message>
     <message>
-        <source>After the restore, on every host</source>
-        <translation>復元後にすべてのホストで</translation>
-    </message>
-    <message>
         <source>An upgrade over unfinished ones can break the database, and the package does not check. Run the query in each GitLab database; for an external server, use psql.</source>
         <translation>未完了のままアップグレードするとデータベースが壊れることがあり、パッケージはこれを確認しません。GitLab の各データベースでクエリを実行してください。外部サーバーでは psql を使います。</translation>
     </message>
@@ -17510,10 +17506,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>先に gitlab.rb の auto_migrate とデータベースのアドレスを元に戻してください。</translation>
     </message>
     <message>
-        <source>First, on every host</source>
-        <translation>最初にすべてのホストで</translation>
-    </message>
-    <message>
         <source>From outside, a restarted service looks like a rebooted host.</source>
         <translation>外部からは、サービスの再起動とホストの再起動を区別できません。</translation>
     </message>
@@ -17604,10 +17596,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>On gateways, point the readinessProbe at /api/am/gateway/v2/server-startup-healthcheck. Try it first: it always fails on an unpatched 4.3.0.</source>
         <translation>ゲートウェイでは readinessProbe に /api/am/gateway/v2/server-startup-healthcheck を指定してください。パッチ未適用の 4.3.0 では常に失敗するため、先に試してください。</translation>
-    </message>
-    <message>
-        <source>Once every host has the old version</source>
-        <translation>すべてのホストが旧バージョンになってから</translation>
     </message>
     <message>
         <source>Only the second archive has the secrets, without which a restore cannot decrypt the database. Neither includes object storage.</source>
@@ -17824,10 +17812,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
     <message>
         <source>Copy the new secrets of {nodes} to the other hosts</source>
         <translation>{nodes}の新しいシークレットを他のホストにコピー</translation>
-    </message>
-    <message>
-        <source>Install {from} on every host, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. Bypass any PgBouncer. In Docker, use the image of {from}. A restore loses everything since the backup, so skip it if no migration has begun.</source>
-        <translation>すべてのホストに {from} をインストールし、保存した /etc/gitlab を戻して、{nodes} でバックアップを復元します。ID は _gitlab_backup.tar を除いた名前に置き換えてください。PgBouncer は経由しないでください。Dockerでは{from}のイメージを使います。リストアするとバックアップ以降の内容がすべて失われるため、マイグレーションが始まっていなければ省略してください。</translation>
     </message>
     <message>
         <source>Otherwise each Rails and Sidekiq host makes its own keys, and cannot decrypt what the others store. Save /etc/gitlab/gitlab-secrets.json on each, then add the entries active_record_encryption_* of this node.</source>
@@ -18336,10 +18320,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{to} がPostgreSQLのデータを変換していれば、アンインストールする前に元に戻す</translation>
     </message>
     <message>
-        <source>Install {from} on every host</source>
-        <translation>すべてのホストに {from} をインストール</translation>
-    </message>
-    <message>
         <source>Keep a copy of the old program, unless a complete one exists.</source>
         <translation>完全なコピーがまだなければ、旧プログラムをコピーして残します。</translation>
     </message>
@@ -18378,6 +18358,54 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>This is PostgreSQL {version}, but the upgrade needs {expected} or later. Upgrade the database first.</source>
         <translation>PostgreSQL {version} が動作していますが、アップグレードには {expected} 以降が必要です。先にデータベースをアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>Begin with the newest patch of {release}.</source>
+        <translation>{release} の最新パッチから始めてください。</translation>
+    </message>
+    <message>
+        <source>{why} Found: {found}. {remedy}</source>
+        <translation>{why} 該当: {found}。{remedy}</translation>
+    </message>
+    <message>
+        <source>Each stage is an upgrade of its own. These steps only lead to {stage}, so plan again afterwards to reach {to}.</source>
+        <translation>各段階は個別のアップグレードです。この手順で進むのは {stage} までです。{to} にするには、完了後にもう一度計画してください。</translation>
+    </message>
+    <message>
+        <source>After the restore</source>
+        <translation>復元後</translation>
+    </message>
+    <message>
+        <source>Check that {to} runs</source>
+        <translation>{to} が稼働していることを確認</translation>
+    </message>
+    <message>
+        <source>Install {from}</source>
+        <translation>{from} をインストール</translation>
+    </message>
+    <message>
+        <source>Install {from}, put the saved /etc/gitlab back, and restore the backup on {nodes}. Replace ID with its name, without _gitlab_backup.tar. A restore loses everything since the backup, so skip it if no migration has begun.</source>
+        <translation>{from} をインストールし、保存した /etc/gitlab を戻して、{nodes} でバックアップを復元します。ID は _gitlab_backup.tar を除いた名前に置き換えてください。復元するとバックアップ以降の内容がすべて失われるため、マイグレーションが始まっていなければ省略してください。</translation>
+    </message>
+    <message>
+        <source>Old code fails on the final schema.</source>
+        <translation>古いコードは最終的なスキーマでは動作しません。</translation>
+    </message>
+    <message>
+        <source>Once all of the above is done, restore the backup, bypassing any PgBouncer</source>
+        <translation>ここまでがすべて済んでから、PgBouncer を経由せずにバックアップを復元</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq</source>
+        <translation>Puma と Sidekiq を停止</translation>
+    </message>
+    <message>
+        <source>Stop Puma and Sidekiq. Each part of this step also applies to hosts that are not in the cluster file</source>
+        <translation>Puma と Sidekiq を停止。このステップの各作業は、クラスターファイルにないホストでも行います</translation>
+    </message>
+    <message>
+        <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
+        <translation>gitlab.rb には PgBouncer のポートが指定されています。PgBouncer 経由でバックアップすると GitLab が停止するおそれがあります。次のステップの gitlab-backup は、GITLAB_BACKUP_PGHOST と GITLAB_BACKUP_PGPORT にプライマリデータベースを指定して実行してください。パッケージもバックアップを作成することがあるため、完了するまで空の /etc/gitlab/skip-auto-backup を置いておいてください。</translation>
     </message>
 </context>
 <context>

@@ -273,7 +273,9 @@ private:
                 continue;
             const QString answer =
                 question.relevance == Relevance::Applies ? GuideSections::tr("Yes") : GuideSections::tr("No");
-            section.rows.emplace_back(questionRow(question)).details << answer + u" · "_s + seenFor(question);
+            const QString seen = seenFor(question);
+            section.rows.emplace_back(questionRow(question)).details
+                << (seen.isEmpty() ? answer : QString(answer + u" · "_s + seen));
         }
         section.heading = GuideSections::tr("Answered from your cluster (%1)").arg(section.rows.size());
         add(std::move(section));

@@ -19,6 +19,7 @@ struct Assignments
     /// By path. At any depth, null is a value that was not understood. Undefined removes the setting.
     std::vector<std::pair<QStringList, QJsonValue>> values;
     std::set<int> unclearLines;
+    bool hasAllKeys = false; ///< the unclear lines hide only values
 };
 
 // Their errors never quote the file.

@@ -22,6 +22,7 @@ public:
 
     Assignments read(Tokens tokens)
     {
+        m_result.hasAllKeys = true;
         for (const Tokens statement : split(tokens, {})) {
             if (!takeAssignment(statement))
                 takeCode(statement);
@@ -89,6 +90,7 @@ private:
     void takeCode(Tokens statement)
     {
         static const QStringList changes = u"= += -= *= |= ||= &&= << . ["_s.split(u' ');
+        m_result.hasAllKeys = false;
         m_result.unclearLines.insert(statement.front().line);
         for (std::size_t at = 0; at < statement.size(); ++at) {
             Tokens rest = statement.subspan(at);

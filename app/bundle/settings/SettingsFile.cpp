@@ -42,6 +42,7 @@ public:
             return {.file = m_format.name, .reason = u"it has more than %1 settings"_s.arg(MostValues)};
         FileSettings settings{.file = m_format.name, .isRead = true};
         settings.lines = {assignments.unclearLines.begin(), assignments.unclearLines.end()};
+        settings.hasAllKeys = assignments.hasAllKeys && !settings.lines.isEmpty();
         for (const auto &[key, value] : m_values) {
             if (value.isNull())
                 settings.unknown.append(key);

@@ -306,6 +306,8 @@ void PlanBuilder::judgeMinimums(const Version &from, const Version &to)
     }
     const QString driver = m_input.facts.value(u"SqlSettings.DriverName"_s);
     for (auto it = needed.begin(); it != needed.end(); ++it) {
+        if (isBroughtByPackage(it.key(), to))
+            continue;
         const bool isOtherDatabase = it.key() == "PostgreSQL"_L1 && driver == "mysql"_L1;
         const int seen = m_input.facts.value(it.key()).toInt();
         const int least = it->version.section(u'.', 0, 0).toInt();

@@ -34,6 +34,8 @@ private:
     void planByStops();
     void planEveryMinor(const Version &from);
     void planRequiredStops(const Version &from);
+    /// Whether the packages on the way bring the version of other software that this release needs.
+    bool isBroughtByPackage(const QString &software, const Version &release) const;
     PlanStage stageAt(const Version &minor) const;
 
     void addNotes();

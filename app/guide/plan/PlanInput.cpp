@@ -4,8 +4,9 @@
 
 #include "base/Edition.h"
 #include "cluster/Roles.h"
+#include "guide/plan/PackageFacts.h"
 #include "health/state/Databases.h"
-#include "health/state/FileSettings.h"
+#include "health/state/RestartRisk.h"
 
 #include <QVersionNumber>
 #include <algorithm>
@@ -28,12 +29,10 @@ std::optional<QString> factNamed(const QString &name, const ClusterFacts &facts)
     const auto found = facts.find(name);
     if (found != facts.end())
         return *found;
-    if (name.startsWith("key."_L1) && facts.contains(u"keys"_s))
-        return u"unset"_s;
     // Who lists its plugins lists all that are installed.
     if (name.startsWith(PluginPrefix) && facts.contains(u"plugins"_s))
         return u"off"_s;
-    return {};
+    return impliedFact(name, facts);
 }
 
 Relevance judge(const Condition::Clause &clause, const ClusterFacts &facts)
@@ -79,18 +78,6 @@ void learnPlugins(ClusterFacts &facts, const PluginsFact &plugins)
         else if (state.isEmpty())
             state = u"off"_s;
     }
-}
-
-/// Returns whether the node's settings file was read and understood in full.
-bool learnKeys(ClusterFacts &facts, const TargetFacts &node)
-{
-    const FileSettings file = FileSettings::of(node);
-    const QStringList keys = file.values.keys() + file.unknown;
-    for (const QString &key : keys) {
-        for (int depth = 0; depth <= key.count(u'.'); ++depth)
-            facts.insert(u"key."_s + key.section(u'.', 0, depth), u"set"_s);
-    }
-    return file.isRead && file.lines.isEmpty();
 }
 
 ClusterFacts factsOf(const TargetFacts &node)
@@ -173,13 +160,11 @@ PlanInput fromCluster(const ClusterState &state)
     input.today = state.utc.date();
     std::vector<ClusterFacts> known;
     QStringList hosts;
-    bool areKeysListed = true;
     for (const TargetStatePtr &target : state.targets) {
         if (!target->settings.isNode() || target->settings.product != input.product ||
             nodeRole(target->settings).isWatchedOnly)
             continue;
         hosts << target->settings.url.host();
-        areKeysListed = learnKeys(input.facts, target->facts) && areKeysListed;
         if (!nodeRole(target->settings).healthPath.isEmpty()) // a service of its own, which rarely names the release
             continue;
         PlanInput::Node node{target->settings.name, {}};
@@ -199,8 +184,6 @@ PlanInput fromCluster(const ClusterState &state)
     }
     if (!state.file->canary)
         input.facts.insert(u"canary.account"_s, u"none"_s);
-    if (areKeysListed)
-        input.facts.insert(u"keys"_s, u"listed"_s);
     input.facts.insert(u"nodes"_s, hosts.size() > 1 ? u"several"_s : u"one"_s);
     if (const TargetState *primary = primaryOf(state)) {
         input.facts.insert(
@@ -213,6 +196,8 @@ PlanInput fromCluster(const ClusterState &state)
             input.facts.insert(u"rows."_s + table, QString::number(rows, 'f', 0));
     }
     input.facts.insert(u"installation"_s, u"existing"_s);
+    if (RestartRisk::of(input.product).stopsParts)
+        learnPackage(input.facts, state);
     return input;
 }
 

@@ -12,7 +12,7 @@ namespace rollcall {
 ///  - `edition`: `enterprise` or `team`; `licensed`: `true` or `false`; `licence`: its short name
 ///  - `replicas`, `gossip`: `true` or `false`; `nodes`: `one` or `several`
 ///  - `plugin.ID`: `on` or `off`; `plugins`: `listed`, if all others are off
-///  - `key.NAME`: `set` in a node's settings file; `keys`: `listed`, if all others are `unset`
+///  - for GitLab, those of learnPackage()
 ///  - `PostgreSQL`: its major version; `PostgreSQL.version`; `database`: `local`, if it is on a node's host
 ///  - `PostgreSQL.source`: `dump`, if only a trial's backup tells the version
 ///  - `canary.account`: `bot`, `person` or `none`

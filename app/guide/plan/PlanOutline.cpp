@@ -5,6 +5,7 @@
 #include "guide/plan/PlanAnswers.h"
 #include "guide/plan/PlanTrial.h"
 #include "guide/plan/PlanWording.h"
+#include "guide/plan/StagedUpgrade.h"
 #include "guide/plan/TrialWording.h"
 #include "health/wording/Phrases.h"
 
@@ -145,6 +146,8 @@ private:
             if (const PlanReason *reason = findReason(plan, kind); reason && !m_said.contains(say(*reason)))
                 m_made.circumstances.push_back({once(say(*reason)), {}, Tone::Warning, reason->code()});
         }
+        if (const QString notice = stageNotice(plan, m_wording); m_steps && !notice.isEmpty())
+            m_made.circumstances.push_back({notice, {}, Tone::Warning, u"plan.first_stage"_s});
     }
 
     void addTrial(const Preparation &prepared)

@@ -125,12 +125,15 @@ QString planPage(const Preparation &prepared, const PlanOutline &outline, const 
     page.list({}, outline.circumstances);
     if (!plan.path.empty() && plan.path.front().version != plan.to)
         page.line(pathText(plan, phrases));
+    const bool isRefused = plan.decision == Plan::Decision::Refuse;
     if (!plan.path.empty() && !plan.path.front().isExact())
         page.line(phrases.say(
-            {QT_TRANSLATE_NOOP("Wording",
-                               "Each stage is an upgrade of its own. Begin with the newest patch of {release}.")},
+            {isRefused
+                 ? QT_TRANSLATE_NOOP("Wording",
+                                     "Each stage is an upgrade of its own. Begin with the newest patch of {release}.")
+                 : QT_TRANSLATE_NOOP("Wording", "Begin with the newest patch of {release}.")},
             {{"release", plan.path.front().advised()}}));
-    else if (findReason(plan, PlanReason::Kind::RequiredStop))
+    else if (isRefused && plan.path.size() > 1)
         page.line(
             phrases.say({QT_TRANSLATE_NOOP("Wording", "Each stage is an upgrade of its own. Begin with {option}.")},
                         {{"option", QString(u"--to "_s + plan.path.front().toString())}}));

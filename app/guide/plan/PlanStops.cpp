@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PackageFacts.h"
 #include "guide/plan/PlanBuilder.h"
 #include "guide/plan/UpgradeRules.h"
 
@@ -52,10 +53,25 @@ void PlanBuilder::planByStops()
     for (const PlanStage &stage : m_plan.path) {
         const UpgradeStep step{std::exchange(before, stage.version), stage.version, m_isMixed};
         for (const Obstacle &obstacle : obstaclesOf(m_data, step, m_input.facts)) {
-            if (obstacle.rule)
-                add(reasonOf(m_data, step, obstacle));
+            if (!obstacle.rule)
+                continue;
+            PlanReason reason = reasonOf(m_data, step, obstacle);
+            if (const QStringList keys = keysBehind(obstacle.rule->condition, m_input.facts); !keys.isEmpty())
+                reason.values.insert(u"found"_s, keys.join(u"; "_s));
+            add(std::move(reason));
         }
     }
+}
+
+bool PlanBuilder::isBroughtByPackage(const QString &software, const Version &release) const
+{
+    if (software == "Redis"_L1)
+        return m_input.facts.value(u"redis"_s) == u"local";
+    // A rolling upgrade keeps the package from converting the data.
+    return !m_isMixed && std::ranges::any_of(m_plan.notes, [&release](const PlanNote &row) {
+        return row.note.sets == "upgradesPostgres"_L1 && !row.isAsked && row.part != PlanNote::Part::NotConcerned &&
+               row.stage.version.major + 1 == release.major;
+    });
 }
 
 void PlanBuilder::planEveryMinor(const Version &from)

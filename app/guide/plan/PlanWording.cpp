@@ -61,6 +61,8 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP("Wording", "Gossip encryption is being changed ({settings}). Nodes with and without "
                                             "it cannot talk to each other, so stop every node before you change it.");
     case Kind::Rule:
+        if (reason.values.contains(u"found"_s))
+            return QT_TRANSLATE_NOOP("Wording", "{why} Found: {found}. {remedy}");
         return reason.values.contains(u"condition"_s)
                    ? QT_TRANSLATE_NOOP("Wording", "Check whether this applies ({condition}). {why} {remedy}")
                    : QT_TRANSLATE_NOOP("Wording", "{why} {remedy}");

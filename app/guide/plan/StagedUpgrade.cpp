@@ -5,6 +5,8 @@
 #include "cluster/ProductProfile.h"
 #include "guide/gates/BackgroundMigrations.h"
 #include "guide/plan/Maintaining.h"
+#include "guide/plan/PackageFacts.h"
+#include "health/wording/Phrases.h"
 
 namespace rollcall {
 
@@ -29,7 +31,14 @@ void prepareStage(Preparation &made, const ClusterState &state, const PlanInput 
 
     QMap<QString, QString> &values = made.stage.values;
     values.insert(u"edition"_s, input.facts.value(u"edition"_s) == u"enterprise" ? u"ee"_s : u"ce"_s);
-    values.insert(u"hosts"_s, skipGuests(made.stage, state) ? u"several"_s : u"one"_s);
+    values.insert(u"hosts"_s, input.facts.value(u"nodes"_s));
+    skipGuests(made.stage, state);
+    for (const QString &guest : guestsOf(state))
+        values.insert(guest + u".isGuest"_s, u"yes"_s);
+    if (input.facts.contains(u"pgbouncer"_s))
+        values.insert(u"pgbouncer"_s, input.facts.value(u"pgbouncer"_s));
+    if (input.facts.value(u"database"_s) == u"external")
+        values.insert(u"hasExternalDatabase"_s, u"yes"_s);
     const PlanStage &stage = plan.path.front();
     values.insert(u"release"_s, stage.version.release());
     for (const PlanNote &row : plan.notes) {
@@ -39,11 +48,21 @@ void prepareStage(Preparation &made, const ClusterState &state, const PlanInput 
     const QString postgres = u"PostgreSQL"_s;
     for (const Minimum &minimum : data.minimums) {
         if (plan.from < minimum.minor && minimum.minor <= stage.version && minimum.needs.contains(postgres) &&
-            !input.facts.contains(postgres)) {
+            input.facts.value(postgres).toInt() == 0) {
             values.insert(u"checksPostgres"_s, u"yes"_s);
             values.insert(u"postgres"_s, minimum.needs.value(postgres).section(u'.', 0, 0));
         }
     }
+}
+
+QString stageNotice(const Plan &plan, const Wording &wording)
+{
+    if (plan.path.size() < 2 || plan.decision == Plan::Decision::Refuse)
+        return {};
+    return Phrases(wording.language(), nullptr)
+        .say({QT_TRANSLATE_NOOP("Wording", "Each stage is an upgrade of its own. These steps only lead to {stage}, so "
+                                           "plan again afterwards to reach {to}.")},
+             {{"stage", plan.path.front().toString()}, {"to", plan.path.back().advised()}});
 }
 
 Result<void> checkStage(const Preparation &made)

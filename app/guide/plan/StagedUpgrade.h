@@ -9,6 +9,8 @@ namespace rollcall {
 /// For a product with stops: judges the installation, and gives the first stage the values that choose its steps.
 void prepareStage(Preparation &made, const ClusterState &state, const PlanInput &input, const UpgradeData &data,
                   const Wording &wording);
+/// For any product: says that the steps cover only the first stage. Empty if they cover all, or the plan is refused.
+QString stageNotice(const Plan &plan, const Wording &wording);
 /// An error if there can be no steps for the stage.
 Result<void> checkStage(const Preparation &made);
 

@@ -135,6 +135,8 @@ private:
                            .worked = forward.worked,
                            .request = text(ofLines(&Operations::Line::request, from.backCommands, nodes), nodes)};
         step.isByHand = forward.isByHand;
+        if (forward.traits.has(PlanTrait::RestoresAll))
+            step.drained = step.worked = m_nodes.order;
         for (const PlanTrait kept :
              {PlanTrait::Starts, PlanTrait::Downloads, PlanTrait::ReplacesPods, PlanTrait::CutsOff}) {
             if (forward.traits.has(kept))

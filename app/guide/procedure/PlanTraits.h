@@ -18,7 +18,8 @@ enum class PlanTrait {
     ReplacesPods,
     PicksReplica,
     Reboots,
-    CutsOff, ///< some users are cut off although other nodes run; never declared, but worked out
+    RestoresAll, ///< its way back stops every node and restores them all
+    CutsOff,     ///< some users are cut off although other nodes run; never declared, but worked out
 
     // Of strategies
     AllButOne,

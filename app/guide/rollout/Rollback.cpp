@@ -95,6 +95,7 @@ GuideText aboutOldVersion(const char *text, const RolloutState &state, const QSt
 std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state)
 {
     std::vector<const ProcedureStep *> undo;
+    const ProcedureStep *restore = nullptr;
     // Each way back leads to where its step began. So all of them are safe in the reverse order, and only there.
     for (std::size_t i = 0; i < state.plan->steps.size(); ++i) {
         const ProcedureStep &step = state.plan->steps[i];
@@ -103,11 +104,15 @@ std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state)
         std::erase_if(undo, [&step](const ProcedureStep *each) { return step.covers.contains(each->id); });
         // Started directly after it was stopped, a server is where it was; half started, one start brings it there.
         const bool isOtherHalf = !undo.empty() && step.settles.contains(undo.back()->id);
-        if (!isOtherHalf && !step.back.text.isEmpty())
+        if (step.traits.has(PlanTrait::RestoresAll))
+            restore = &step;
+        else if (!isOtherHalf && !step.back.text.isEmpty())
             undo.push_back(&step);
         while (state.times[i].doneAt.isValid() && !undo.empty() && step.settles.contains(undo.back()->id))
             undo.pop_back();
     }
+    if (restore) // it comes first: until then, no node that is out of the proxy is fit for users
+        undo.push_back(restore);
     std::reverse(undo.begin(), undo.end());
     return undo;
 }

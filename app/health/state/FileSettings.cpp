@@ -57,6 +57,7 @@ FileSettings FileSettings::fromJson(const QJsonObject &json)
                       .isRead = json[u"values"].isObject(),
                       .values = json[u"values"].toObject(),
                       .unknown = json[u"unknown"].toVariant().toStringList(),
+                      .hasAllKeys = json[u"hasAllKeys"].toBool(),
                       .reason = json[u"reason"].toString(),
                       .byHand = json[u"byHand"].toString()};
     read.unknown.sort();
@@ -72,10 +73,13 @@ QJsonObject FileSettings::toJson() const
     QJsonArray numbers;
     for (const int line : lines)
         numbers.append(line);
-    return {{u"file"_s, file},
-            {u"values"_s, values},
-            {u"unknown"_s, QJsonArray::fromStringList(unknown)},
-            {u"lines"_s, numbers}};
+    QJsonObject json{{u"file"_s, file},
+                     {u"values"_s, values},
+                     {u"unknown"_s, QJsonArray::fromStringList(unknown)},
+                     {u"lines"_s, numbers}};
+    if (hasAllKeys)
+        json.insert(u"hasAllKeys"_s, true);
+    return json;
 }
 
 std::optional<QJsonValue> FileSettings::value(const QString &key) const

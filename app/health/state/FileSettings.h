@@ -36,6 +36,7 @@ struct FileSettings
     QJsonObject values = {};  ///< by dotted key
     QStringList unknown = {}; ///< keys that are set by code; sorted
     QList<int> lines = {};    ///< that were not understood
+    bool hasAllKeys = false;  ///< although there are such lines, since they hide only values
     QString reason = {};      ///< why it was not read, in English; empty: it was not tried
     QString byHand = {};      ///< the command that sudo refused
 

@@ -72,7 +72,8 @@ protected:
     }
 
     /// Today's way back from that journal undoes the same steps as the release's, with commands on the same hosts.
-    void expectRolledBack(const QString &name)
+    /// `corrected` replaces the release's steps where those were wrong.
+    void expectRolledBack(const QString &name, const QStringList &corrected = {})
     {
         ClusterState now;
         now.file = std::make_shared<const ClusterFile>(cluster(name + u".json"_s));
@@ -81,10 +82,12 @@ protected:
         const Result<ProcedurePlan> back = planRollback(rollout.value()->state(), now);
         ASSERT_TRUE(back.ok()) << back.error().message.toStdString();
         const RolloutState own = rolloutFrom(Journal::read(files.copy(name + u"-rollback.journal"_s)).value()).value();
-        EXPECT_EQ(back.value().request.undo, own.plan->request.undo);
+        EXPECT_EQ(back.value().request.undo, corrected.isEmpty() ? own.plan->request.undo : corrected);
         EXPECT_EQ(back.value().to, own.plan->to);
         for (const ProcedureStep &before : own.plan->steps) {
             const ProcedureStep *step = back.value().step(before.id);
+            if (!corrected.isEmpty() && !corrected.contains(QString(before.id).remove(u"undo-"_s)))
+                continue;
             ASSERT_NE(step, nullptr) << before.id.toStdString();
             for (const ProcedureCommand &command : before.commands)
                 EXPECT_GT(std::ranges::count(step->commands, command.host, &ProcedureCommand::host), 0)
@@ -328,7 +331,9 @@ TEST_P(JournalsSince050, AHalfDoneUpgradeOfGitLabGoesOnOrBack)
     EXPECT_EQ(namesIn(work.works), QStringList{u"gl2"_s});
     EXPECT_EQ(work.upgrade.value_or(PlannedWork::Upgrade()).to, u"18.2.8"_s);
 
-    expectRolledBack(u"gitlab"_s);
+    // The release began by sending users to the half-upgraded gl2.
+    expectRolledBack(u"gitlab"_s, {u"gl1.roll-first"_s, u"gl2.drain"_s, u"praefect1.roll-storage"_s,
+                                   u"gitaly2.roll-storage"_s, u"gitaly1.roll-storage"_s});
     expectResumed(u"gitlab-rollback.journal"_s, file, u"gl2.undo-drain"_s);
 }
 

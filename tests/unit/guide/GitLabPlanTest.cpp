@@ -47,9 +47,9 @@ TEST(GitLabPlan, StopsForSomeAreAnsweredOrAsked)
     EXPECT_EQ(asked.decision, Decision::Warn);
     EXPECT_EQ(codes(asked.reasons), QStringList{u"plan.possible_stop"_s});
     EXPECT_EQ(path(asked), (QStringList{u"15.1.6"_s, u"15.4.6"_s}));
-    input.facts = {{u"nodes"_s, u"several"_s}};
+    input.facts = {{u"webNodes"_s, u"several"_s}};
     EXPECT_EQ(planned(input).decision, Decision::Refuse);
-    input.facts = {{u"nodes"_s, u"one"_s}};
+    input.facts = {{u"webNodes"_s, u"one"_s}};
     EXPECT_EQ(planned(input).decision, Decision::Go);
     EXPECT_EQ(path(planned(input)), QStringList{u"15.4.6"_s});
 }

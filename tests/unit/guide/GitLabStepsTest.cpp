@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanPage.h"
 #include "guide/procedure/Script.h"
+#include "guide/rollout/Rollback.h"
 #include "health/state/FileSettings.h"
 #include "unit/health/Bench.h"
 
@@ -206,6 +207,50 @@ TEST_F(GitLabSteps, TheWayBackUndoesOnlyThisUpgradesConversionOfPostgreSql)
     EXPECT_FALSE(reverts(u"18.11.15"_s, u"touch -d '1 year ago' postgresql-version.old"_s));
     EXPECT_FALSE(reverts(u"18.11.15"_s, u"true"_s));
     EXPECT_FALSE(reverts(u"18.8.11"_s, u"touch -d '1 minute' postgresql-version.old"_s));
+}
+
+TEST_F(GitLabSteps, TheWayBackRestoresBeforeAnyNodeGetsUsersAgain)
+{
+    run(u"18.2.8-ee"_s, {u"rails"_s, u"rails"_s, u"rails"_s, u"sidekiq"_s});
+    RolloutState state;
+    state.plan = std::make_shared<const ProcedurePlan>(to(u"18.3.6"_s, u"upgrade"_s).steps->value());
+    state.times.resize(state.plan->steps.size());
+    QStringList drained;
+    bool hasMigrated = false;
+    for (std::size_t i = 0; i < state.times.size(); ++i) {
+        const ProcedureStep &step = state.plan->steps[i];
+        state.times[i].begunAt = bench->utc();
+        hasMigrated = hasMigrated || step.name() == u"roll-first";
+        if (step.name().startsWith(u"drain"))
+            drained << step.nodes;
+        if (hasMigrated) {
+            const ProcedurePlan back = planRollback(state, *bench->state()).value();
+            EXPECT_EQ(back.steps.front().id, u"app1.undo-roll-first") << qPrintable(step.id);
+            EXPECT_TRUE(back.isDowntime(back.steps.front()));
+            QStringList returned;
+            for (const ProcedureStep &each : back.steps) {
+                EXPECT_FALSE(each.name().startsWith(u"undo-undrain")) << qPrintable(step.id);
+                returned << (each.name().startsWith(u"undo-drain") ? each.nodes : QStringList());
+            }
+            EXPECT_EQ(returned, drained) << qPrintable(step.id);
+        }
+        state.times[i].doneAt = bench->utc();
+        if (step.name().startsWith(u"undrain"))
+            drained.clear();
+    }
+    EXPECT_TRUE(hasMigrated);
+}
+
+TEST_F(GitLabSteps, APlanOfSeveralStagesSaysThatItsStepsCoverOne)
+{
+    run(u"15.11.5"_s);
+    const Preparation made = to(u"16.2.11"_s);
+    ASSERT_EQ(made.plan.decision, Plan::Decision::Warn);
+    EXPECT_THAT(command(made, u"app1.install-first"_s), HasSubstr("=16.0.10-"));
+    EXPECT_THAT(page(made), HasSubstr("Each stage is an upgrade of its own. These steps only lead to 16.0.10, so plan "
+                                      "again afterwards to reach 16.2.11."));
+    EXPECT_THAT(page(to(u"16.0.10"_s)), Not(HasSubstr("Each stage")));
+    EXPECT_THAT(page(to(u"16.7.10"_s)), HasSubstr("Each stage is an upgrade of its own. Begin with --to 16.0.10."));
 }
 
 TEST_F(GitLabSteps, ThereAreNoneWithoutAVersion)

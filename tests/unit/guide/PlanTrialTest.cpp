@@ -74,6 +74,13 @@ TEST_F(TriedPlans, NeedTheSameReleaseAndSchema)
     }
 }
 
+TEST_F(TriedPlans, AWayOverAnExtendedReleaseSaysThatTheStepsEndThere)
+{
+    procedure = u"upgrade-with-downtime"_s;
+    EXPECT_THAT(page(u"10.5.0"_s), testing::ContainsRegex("only lead to 10.11.[0-9]+, so plan again .* reach 11.7.13"));
+    EXPECT_THAT(page(), Not(HasSubstr("Each stage")));
+}
+
 TEST_F(TriedPlans, AFailureStaysInSightForAnotherPatch)
 {
     trial = sampleTrial(true);
