@@ -18590,7 +18590,7 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     </message>
     <message>
         <source>Each stage is an upgrade of its own. These steps only lead to {stage}, so plan again afterwards to reach {to}.</source>
-        <translation>Chaque palier est une mise à niveau à part entière. Ces étapes ne mènent qu’à {stage}&#xa0;; refaites ensuite un plan pour atteindre {to}.</translation>
+        <translation>Chaque palier est une mise à niveau distincte. Ces étapes ne mènent qu’à {stage}&#xa0;; refaites ensuite un plan pour atteindre {to}.</translation>
     </message>
     <message>
         <source>After the restore</source>

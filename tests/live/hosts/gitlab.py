@@ -57,5 +57,4 @@ class Scenes:
         self.assertEqual(run(plan('17.11.7'), 'check-room'), 'A copy fits.')
         print('stop gl1\nupgrade gl1 17.11.7\nstart gl1', file=demo.stdin, flush=True)
         wait_for(lambda: '17.11.7' in self.rollcall('check', '--json'), 'the last stop of 17')
-        is_old = int(self.db1.sql('SHOW server_version_num')) < 160000
-        self.assertRegex(run(plan(), 'check-postgres'), '^Too old' if is_old else 'is new enough')
+        self.assertEqual(run(plan(), 'check-postgres'), self.db1.sql('SHOW server_version'))

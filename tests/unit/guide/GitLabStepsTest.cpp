@@ -154,7 +154,10 @@ TEST_F(GitLabSteps, JudgesPostgreSqlAndRemovedKeys)
     EXPECT_THAT(ids(to(u"17.11.7"_s)), HasSubstr("check-room"));
     EXPECT_THAT(page(to(u"17.11.7"_s)), HasSubstr("bundled PostgreSQL 14"));
     run(u"17.11.7-ee"_s);
-    EXPECT_THAT(ids(to(u"18.2.8"_s)), HasSubstr("check-postgres"));
+    ASSERT_THAT(ids(to(u"18.2.8"_s)), HasSubstr("check-postgres"));
+    const Gate gate = to(u"18.2.8"_s).steps->value().step(u"app1.check-postgres"_s)->exit.at(0);
+    EXPECT_FALSE(judgeProof(gate.proof, u"14.17\n"_s, gate.expected, {}).isGood);
+    EXPECT_TRUE(judgeProof(gate.proof, u"16.8\n"_s, gate.expected, {}).isGood);
     EXPECT_THAT(page(to(u"18.2.8"_s)), HasSubstr("check-config"));
     const auto set = [this](const QString &key) {
         const FileSettings file{.file = u"gitlab.rb"_s, .isRead = true, .values = {{key, 1}}};
