@@ -18,42 +18,78 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The process that runs with the change, in the time of its log.
+struct ChangedRun
+{
+    qint64 from = 0;
+    qint64 startedBy = 0; ///< until then, it logs what every start does
+};
+
+/// Absent if the node is not changed, or if nothing shows where in its log the change is.
+std::optional<ChangedRun> changedRunOf(const TargetState &node, const NodeStory &story, const LogIndex &index,
+                                       const ClusterState &state)
+{
+    const auto &upgrade = state.plannedWork.upgrade;
+    const qint64 since =
+        (upgrade ? upgrade->since
+                 : state.plannedWork.reconfiguringUntil.addMSecs(-state.file->rules->upgradeLimit.count()))
+            .toMSecsSinceEpoch();
+    const Restart *restart = node.facts.restarts.empty() ? nullptr : &node.facts.restarts.back();
+    if (restart && restart->utc.toMSecsSinceEpoch() < since)
+        restart = nullptr;
+    // A node that is down still has the version that last answered.
+    if (!node.facts.reachability.isLive() || (upgrade ? withoutEdition(node.version) != upgrade->to : !restart))
+        return std::nullopt;
+    ChangedRun run;
+    for (const auto &[service, process] : story.services) {
+        for (const auto &[event, row] : process.moments) {
+            if (event == RunEvent::Starts && !index[row].isOfDependency())
+                run.from = std::max(run.from, index[row].at);
+            if (event == RunEvent::Listens && !index[row].isOfDependency())
+                run.startedBy = std::max(run.startedBy, index[row].at);
+        }
+    }
+    if (restart) {
+        // A start before the last contact with the old process is that one's.
+        const qint64 answered = restart->utc.toMSecsSinceEpoch();
+        if (run.from < answered - std::chrono::duration_cast<Milliseconds>(restart->at - restart->after).count() - 1000)
+            run.from = answered;
+    } else if (run.from == 0 || (state.plannedWork.isRollback && run.from < since)) {
+        return std::nullopt;
+    }
+    run.startedBy = std::max(run.startedBy, run.from) + logtime::Minute;
+    return run;
+}
+
 void addNewPatterns(const LogIndex &index, const LogJudgement &judgement, const ClusterState &state,
                     std::map<QString, LogFact> &facts)
 {
-    const auto &upgrade = state.plannedWork.upgrade;
-    const QDateTime since =
-        upgrade ? upgrade->since
-                : state.plannedWork.reconfiguringUntil.addMSecs(-state.file->rules->upgradeLimit.count());
-    std::map<qsizetype, qint64> upgradedAt; // by node of the index
+    std::map<qsizetype, ChangedRun> runs; // by node of the index
     for (const TargetStatePtr &target : state.targets) {
         const qsizetype node = index.nodes.indexOf(target->settings.name);
-        const std::vector<Restart> &restarts = target->facts.restarts;
-        const bool isChanged = upgrade ? withoutEdition(target->version) == upgrade->to
-                                       : !restarts.empty() && restarts.back().utc >= since;
-        // A node that is down still has the version that last answered.
-        if (node < 0 || !isChanged || !target->facts.reachability.isLive())
-            continue;
-        upgradedAt[node] = since.toMSecsSinceEpoch();
-        for (const auto &[service, process] : judgement.stories[std::size_t(node)].services) {
-            for (const auto &[event, row] : process.moments) {
-                if (index[row].isOfDependency())
-                    continue;
-                if (event == RunEvent::Starts)
-                    upgradedAt[node] = upgrade ? index[row].at : std::max(index[row].at, since.toMSecsSinceEpoch());
-                else if (event == RunEvent::Exits || event == RunEvent::FailsToStart) // not the process that answers
-                    upgradedAt[node] = std::max(upgradedAt[node], index[row].at + 1000);
-            }
-        }
+        if (const auto run =
+                node < 0 ? std::nullopt : changedRunOf(*target, judgement.stories[std::size_t(node)], index, state))
+            runs[node] = *run;
     }
-    std::set<quint32> old;
-    for (const LogEntry &entry : index.stored) {
-        if (!upgradedAt.contains(entry.node) || entry.at < upgradedAt[entry.node])
+    std::set<quint32> old, beyondStart;
+    std::set<quint16> oldStarts; // nodes
+    bool isOldStartKnown = false;
+    for (std::size_t row = 0; row < index.size(); ++row) {
+        const LogEntry &entry = index[row];
+        if (const auto run = runs.find(entry.node); run == runs.end() || entry.at < run->second.from) {
             old.insert(entry.pattern);
+            if (entry.event == RunEvent::Starts && !entry.isOfDependency())
+                oldStarts.insert(entry.node);
+            isOldStartKnown |=
+                entry.event == RunEvent::Listens && !entry.isOfDependency() && oldStarts.contains(entry.node);
+        } else if (entry.at > run->second.startedBy || entry.status != 0) {
+            beyondStart.insert(entry.pattern);
+        }
     }
     LogTexts texts(index);
     for (const LogGroup &group : groupRows(index, selectRows(index, {.least = LogLine::Level::Error}), {})) {
-        if (old.empty() || old.contains(group.pattern) || index[group.example].isEveryday())
+        if (old.empty() || old.contains(group.pattern) || index[group.example].isEveryday() ||
+            (!isOldStartKnown && !beyondStart.contains(group.pattern)))
             continue;
         for (const QString &node : group.names(index)) {
             if (facts[node].newPatterns.size() < 5)

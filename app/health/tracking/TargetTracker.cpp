@@ -248,6 +248,9 @@ void TargetTracker::foldSigns(const Observation &observation, const Outcome &out
             m_restarts.takeCounter(*metrics->httpRequests, outcome.at, outcome.utc);
     }
     if (facts.restarts != m_restarts.restarts()) {
+        if (facts.restarts.empty() || m_restarts.restarts().empty() ||
+            facts.restarts.back().at != m_restarts.restarts().back().at)
+            facts.log.newPatterns.clear();
         facts.restarts = m_restarts.restarts();
         result.isRelevant = true;
     }
@@ -313,6 +316,8 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
             if (!observation.spec->isPrimary && giver != facts.specs.end() &&
                 (giver->second->isPrimary || (probe == u"metrics" && giver->first != probe)))
                 continue;
+            if (facts.identity && facts.identity->value.version != identity->version)
+                facts.log.newPatterns.clear(); // another version logged them
             keep(facts.identity, *identity, observation, at, result.isRelevant);
         } else if (const auto *list = std::get_if<MembershipFact>(&fact)) {
             keep(facts.membership, *list, observation, at, result.isNewList);

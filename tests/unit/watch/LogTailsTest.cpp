@@ -72,8 +72,47 @@ TEST_F(WatchTest, AnUpgradedNodeShowsTheErrorsThatOnlyItsNewVersionLogs)
     const QDateTime changedAt = QDateTime::fromString(u"2026-11-20T19:00:30Z"_s, Qt::ISODate);
     state.plannedWork = {.reconfiguringUntil = changedAt.addMSecs(state.file->rules->upgradeLimit.count())};
     EXPECT_EQ(patterns(), QStringList());
-    node->facts.restarts = {{{}, {}, changedAt.addSecs(40)}};
+    node->facts.restarts = {{{}, TimePoint() + 20s, changedAt.addSecs(40)}};
     EXPECT_EQ(patterns(), QStringList{u"Fresh #"_s});
+}
+
+TEST_F(WatchTest, AnErrorBelongsToTheVersionThatLoggedItAndAStartIsComparedWithAStart)
+{
+    runRound(makeFile(1));
+    ClusterState state = *m_watch->state();
+    const auto node = std::make_shared<TargetState>(*state.targets[0]);
+    state.targets[0] = node;
+    const QDateTime since = QDateTime::fromString(u"2026-11-20T19:00:00Z"_s, Qt::ISODate);
+    state.plannedWork.upgrade = {u"5.34.0"_s, u"5.35.4"_s, since};
+    const auto line = [&since](int second, const char *level, const char *text) {
+        return u"%1 [%2] %3\n"_s.arg(QLatin1StringView(level), since.addSecs(second).toString(Qt::ISODate),
+                                     QLatin1StringView(text));
+    };
+    const auto start = [&line](int second) {
+        return QString(line(second, "info", "Server is initializing...") +
+                       line(second + 2, "info", "Server is listening on [::]:8065"));
+    };
+    const auto patternsIn = [&state](const QString &log) {
+        LogIndexer indexer({});
+        indexer.beginFile(u"log"_s, u"app1"_s);
+        indexer.take(log.toUtf8());
+        return tailFacts(*indexer.finish(), state)[u"app1"_s].newPatterns;
+    };
+    const QString earlier = line(-50, "info", "Some job has run");
+    const QString started = start(10) + line(13, "error", "Greeting went wrong");
+    EXPECT_EQ(patternsIn(earlier + started), QStringList()) << "the old version's start is not in the log";
+    EXPECT_EQ(patternsIn(start(-900) + started), QStringList{u"Greeting went wrong"_s});
+    EXPECT_EQ(patternsIn(earlier + started + line(200, "error", "Greeting went wrong")),
+              QStringList{u"Greeting went wrong"_s});
+
+    // The log was read before the rollback restarted the node, so it is all of the version that is gone.
+    state.plannedWork.isRollback = true;
+    const QString undone = earlier + start(-30) + line(100, "error", "Upload went wrong");
+    EXPECT_EQ(patternsIn(undone), QStringList());
+    node->facts.restarts = {{TimePoint(), TimePoint() + 20s, since.addSecs(130)}};
+    EXPECT_EQ(patternsIn(undone), QStringList());
+    EXPECT_EQ(patternsIn(undone + start(120) + line(125, "error", "Column is missing")),
+              QStringList{u"Column is missing"_s});
 }
 
 TEST(RecordedFaultyCApp, IsOverOnceTheNodeIsReady)
