@@ -184,6 +184,9 @@ TargetStatePtr buildTargetState(const Evaluator &evaluator, const Evaluation &ev
         state->version = text(identity->version);
         state->build = text(identity->build);
         state->clientConfigHash = text(identity->clientConfigHash);
+    } else if (const auto *health = shown(facts.health, isLive);
+               health && !facts.identity && state->settings.isNode()) {
+        state->version = text(health->release);
     }
     if (const auto *schema = shown(facts.schema, isLive))
         state->schemaVersion = text(schema->version);

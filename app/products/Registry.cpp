@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ProductProfile.h"
+#include "health/state/Balancer.h"
 #include "products/Canary.h"
 #include "products/CustomProbes.h"
 #include "products/ProbeBuilder.h"
 #include "products/Product.h"
 #include "products/ProxyStatistics.h"
+#include "products/Upstream.h"
 
 using namespace Qt::StringLiterals;
 
@@ -43,6 +45,8 @@ std::vector<ProbeSpecPtr> Product::probes(const ClusterFile &file, TargetId id, 
     // Kubernetes accepts a connection to any port of a pod, so that alone proves nothing.
     if (file.isPod(id))
         std::erase_if(specs, [](const ProbeSpecPtr &spec) { return spec->isTcp(); });
+    if (ProbeSpecPtr burst = file.isProxy(id) ? upstream::probe(file, specs) : nullptr)
+        specs.push_back(std::move(burst));
     if (ProbeSpecPtr statistics = file.isProxy(id) ? proxy_statistics::probe(file, credentials) : nullptr)
         specs.push_back(std::move(statistics));
     if (!file.probes.empty() && !file.isDatabase(id)) {
@@ -91,9 +95,15 @@ Observation Product::read(const Answer &answer) const
 {
     if (answer.spec->id == proxy_statistics::ProbeId && answer.http())
         return proxy_statistics::read(answer);
+    if (answer.spec->id == upstream::ProbeId)
+        return upstream::read(answer);
     Observation observation = answer.spec->expectation ? expectations::read(answer) : readOwn(answer);
-    if (answer.spec->isPrimary && answer.http())
+    if (answer.spec->isPrimary && answer.http()) {
         observation.software = proxy_statistics::softwareIn(answer.http()->header("Server"));
+        // Alone, it would not count as an exchange.
+        if (!observation.facts.empty() && !upstream::hintsIn(*answer.http()).isEmpty())
+            observation.facts.emplace_back(InspectionFact{UpstreamTopic, {{u"isNamed"_s, true}}});
+    }
     return observation;
 }
 

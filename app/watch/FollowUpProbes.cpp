@@ -6,7 +6,9 @@
 #include "diagnosis/Diagnosis.h"
 #include "health/Healthy.h"
 #include "health/activities/Doubts.h"
+#include "health/state/Balancer.h"
 #include "probe/Session.h"
+#include "products/Upstream.h"
 #include "watch/TimeSlice.h"
 
 #include <algorithm>
@@ -263,7 +265,9 @@ void FollowUpProbes::askWanted(const ClusterFile &file, bool isOfAll)
             const TimePoint asked = target.askedAt[i];
             if (asked != TimePoint::min() && (m_options.isOneRound || now - asked < target.settings.interval))
                 continue;
-            if (target.product->wanted(*spec, file, m_snapshots.builder().facts())) {
+            const auto &facts = m_snapshots.builder().facts();
+            if (spec->id == upstream::ProbeId ? upstream::isDue(*facts[spec->target.index()])
+                                              : target.product->wanted(*spec, file, facts)) {
                 target.askedAt[i] = now;
                 probes.push_back(spec);
             }
@@ -316,8 +320,10 @@ void FollowUpProbes::probeNow(TargetId id)
             continue;
         WatchedTarget &target = m_targets[i];
         // Repeating a test with a wrong password could lock the account that the server uses.
-        std::ranges::copy_if(target.specs, std::back_inserter(probes),
-                             [](const ProbeSpecPtr &spec) { return !spec->id.startsWith(u"test."); });
+        std::ranges::copy_if(target.specs, std::back_inserter(probes), [&](const ProbeSpecPtr &spec) {
+            return !spec->id.startsWith(u"test.") &&
+                   (spec->id != upstream::ProbeId || namesUpstreams(*m_snapshots.builder().facts()[i]));
+        });
         std::ranges::fill(target.askedAt, m_clock.now());
     }
     m_scheduler.probeNow(probes);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
 #include "health/rules/Rules.h"
 
 #include "health/state/Balancer.h"
@@ -122,6 +123,8 @@ static void ruleNodeNotReached(const RuleInput &input, Findings &findings)
     // With more nodes than this, the stored connections are too few to judge.
     if (connectionsToJudge(serving.size()) > static_cast<int>(ProxyDistribution::Longest))
         return sayByCounters(input, serving, findings);
+    if (!profileOf(input.file->product).hasOwnHeaders) // the proxies of other products are often sticky on purpose
+        return;
 
     std::map<TargetId, std::vector<Miss>> missesOf;
     for (const Over over : {Over::Http, Over::WebSocket}) {

@@ -1,14 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/tracking/ProxyDistribution.h"
 #include "products/Common.h"
+#include "products/Upstream.h"
 #include "products/mattermost/CanaryAnswers.h"
 #include "products/mattermost/Mattermost.h"
 #include "products/mattermost/VersionId.h"
 
 #include <QRegularExpression>
 #include <algorithm>
-#include <array>
 
 // Determines how the proxy distributes new connections over the nodes, and how to identify the node that answered.
 
@@ -21,17 +20,6 @@ namespace {
 
 /// Per interval: enough to notice a change in the distribution without adding load.
 constexpr ProbeSpec::Repeats Few{2, 4};
-constexpr int FewestInBurst = 20;
-constexpr int MostInBurst = static_cast<int>(ProxyDistribution::Longest);
-constexpr Milliseconds BetweenBursts = 5min;
-
-/// Headers in which proxies are commonly configured to name their upstream. For nginx: `add_header X-Upstream
-/// $upstream_addr always`.
-constexpr std::array<QByteArrayView, 8> UpstreamHeaders = {"X-Upstream", "X-Upstream-Addr",  "X-Upstream-Server",
-                                                           "X-Backend",  "X-Backend-Server", "X-Server",
-                                                           "X-Node",     "X-Served-By"};
-constexpr qsizetype MostHints = 16;
-constexpr qsizetype LongestHint = 255;
 
 /// The number of Mattermost nodes in the file.
 std::size_t nodesBehind(const ClusterFile &file)
@@ -41,46 +29,19 @@ std::size_t nodesBehind(const ClusterFile &file)
     }));
 }
 
-/// Enough connections that a node is unlikely to be missed by chance, plus some for answers that cannot be assigned to
-/// a node.
-ProbeSpec::Repeats burstFor(std::size_t nodes)
-{
-    const int needed = connectionsToJudge(nodes);
-    const int count = std::clamp(needed + needed / 10 + 1, FewestInBurst, MostInBurst);
-    return {count, count};
-}
-
-/// Extracts the texts in a header that may name a node. nginx writes `10.0.0.2:8065, 10.0.0.3:8065` if the first one
-/// failed, so the last one answered. In `nodes/app1`, `app1|Zk3` and `http://app1:8065`, the server is the later part.
-void addHints(QStringList &hints, const QByteArray &value)
-{
-    if (value.size() > 4 * LongestHint)
-        return;
-    const QString last = QString::fromLatin1(value).section(u',', -1).section(u" : "_s, -1).trimmed();
-    static const QRegularExpression Separators(u"[/|;=\\s]+"_s);
-    QStringList parts = last.split(Separators, Qt::SkipEmptyParts);
-    std::reverse(parts.begin(), parts.end());
-    for (const QString &part : std::as_const(parts)) {
-        if (part.size() <= LongestHint && hints.size() < MostHints)
-            hints.append(part);
-    }
-}
-
 /// Adds a cookie's value if it looks like a node's name. Session cookies are none of our business.
 void addCookie(QStringList &hints, const QByteArray &cookie)
 {
     static const QRegularExpression Name(u"^[A-Za-z0-9._:\\[\\]-]{1,64}$"_s);
     const QString value =
         QString::fromLatin1(cookie).section(u';', 0, 0).section(u'=', 1).section(u'|', 0, 0).trimmed();
-    if (Name.match(value).hasMatch() && hints.size() < MostHints)
+    if (Name.match(value).hasMatch() && hints.size() < upstream::MostHints)
         hints.append(value);
 }
 
 QStringList hintsOf(const HttpResult &http)
 {
-    QStringList hints;
-    for (const QByteArrayView name : UpstreamHeaders)
-        addHints(hints, http.header(name));
+    QStringList hints = upstream::hintsIn(http);
     for (const HttpHeader &header : http.headers()) {
         if (header.name.compare("Set-Cookie", Qt::CaseInsensitive) == 0)
             addCookie(hints, header.value);
@@ -124,8 +85,8 @@ std::vector<ProbeSpecPtr> makeDistributionProbes(const ClusterFile &file, const 
             spec->endpoint = u"GET "_s + ping.url.path();
             spec->request = std::shared_ptr<const HttpRequest>(std::move(http));
         }
-        spec->repeats = isBurst ? burstFor(nodes) : Few;
-        spec->interval = isBurst ? std::max(BetweenBursts, at.settings.interval) : at.settings.interval;
+        spec->repeats = isBurst ? upstream::burstFor(nodes) : Few;
+        spec->interval = isBurst ? std::max(upstream::BetweenBursts, at.settings.interval) : at.settings.interval;
         spec->phase = phase;
         spec->isReplacedInCheck = !isBurst;
         probes.push_back(std::move(spec));

@@ -115,6 +115,26 @@ TEST(GenericProduct, ReadsTheVersionThatAnAnswerNames)
     EXPECT_EQ(named(R"(<meta name="version">)"), "");
 }
 
+TEST(GenericProduct, FollowsConnectionsOnlyThroughAProxyThatNamesItsUpstream)
+{
+    ClusterFile file = generic(u"http://10.0.0.1:8080/"_s);
+    file.nodes.push_back(file.nodes.front());
+    file.nodes.back().name = u"two"_s;
+    file.publicUrl = QUrl(u"http://shop.example.com/"_s);
+    const Product &product = *productNamed(file.product);
+    const std::vector<ProbeSpecPtr> probes = product.probes(file, file.proxyId(), {});
+    ASSERT_EQ(probes.size(), 2U);
+    EXPECT_EQ(probes[1]->interval, 0ms);
+    const auto read = [&](std::size_t probe, int status, const QByteArray &head) {
+        return product.read(answerTo(probes[probe], FakeHttp::answer(status, "x", head).result));
+    };
+    const QByteArray header = "X-Upstream: 10.0.0.1:8080\r\n";
+    EXPECT_FALSE(factOf<InspectionFact>(read(0, 200, {})));
+    EXPECT_TRUE(factOf<InspectionFact>(read(0, 200, header)));
+    EXPECT_EQ(factOf<ProxyConnectionFact>(read(1, 500, header))->hints, QStringList{u"10.0.0.1:8080"_s});
+    EXPECT_TRUE(read(1, 502, header).facts.empty());
+}
+
 TEST(GenericProduct, SlowsDownWhenAskedTo)
 {
     const Observation observation = readStatus(429, "Retry-After: 5\r\n");
