@@ -523,6 +523,12 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     options.rollsBack = m_wish.procedure == "rollback"_L1;
     options.isJson = m_invocation.isJson;
     options.isQuiet = m_invocation.isQuiet;
+    if (m_invocation.trusts && !m_rehearsal)
+        options.flags << u"--trust"_s;
+    if (m_wish.confirmsManual)
+        options.flags << u"--confirm-manual"_s;
+    if (m_invocation.isJson)
+        options.flags << u"--json"_s;
     if (m_rehearsal)
         options.perform = [this](const ProcedurePlan &of, const ProcedureStep &step) { perform(of, step); };
     m_question.reset();

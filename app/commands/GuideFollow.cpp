@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideFollow.h"
+#include "base/ShellQuoting.h"
 #include "cluster/ExtraSettings.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
@@ -96,9 +97,8 @@ void GuideFollow::fail(const QString &why)
 
 void GuideFollow::interrupt()
 {
-    if (m_rollout && !m_rollout->state().isOver() && !m_isFinished)
-        complain(m_terminal.errors, u"interrupted; to go on, add these to the command: --follow --resume %1"_s.arg(
-                                        m_rollout->journalPath()));
+    if (m_printer && !m_rollout->state().isOver() && !m_isFinished)
+        m_printer->interrupted();
     end(ExitUnknown);
 }
 
@@ -130,11 +130,13 @@ bool GuideFollow::begin()
         return begin();
     }
     using Form = GuidePrinter::Form;
+    const QStringList command =
+        QStringList{u"rollcall guide"_s, shellWord(m_options.session.clusterFile)} + m_options.flags;
     m_printer.emplace(m_terminal,
                       m_options.isJson    ? Form::Json
                       : m_options.isQuiet ? Form::Quiet
                                           : Form::Text,
-                      *m_rollout, m_clock, [this] { end(ExitUnknown); });
+                      *m_rollout, m_clock, command.join(u' '), [this] { end(ExitUnknown); });
     connect(m_rollout, &Rollout::happened, this, [this](const RolloutEvent &event) { m_printer->happened(event); });
     connect(&m_session->runner(), &StepRunner::changed, this, &GuideFollow::follow, Qt::QueuedConnection);
     m_printer->opened(m_options.session.plan.has_value());
@@ -265,10 +267,8 @@ void GuideFollow::offerRun()
     for (const ProcedureCommand &each : offer.byHand)
         m_printer->say(u"  not included, run it yourself: %1$ %2"_s.arg(each.host, each.run));
     // A name rather than yes, which could be meant for another question.
-    const QStringList &nodes = m_rollout->state().current()->nodes;
-    m_consent = nodes.size() == 1 ? nodes.front() : m_watch.file().name;
     m_offer = offer;
-    m_printer->say(u"Type %1 to run these commands, or anything else to leave them."_s.arg(m_consent));
+    m_printer->say(u"Type %1 to run these commands, or anything else to leave them."_s.arg(m_watch.file().name));
 }
 
 void GuideFollow::report(const Result<void> &result)
@@ -290,7 +290,9 @@ void GuideFollow::answer(const QString &line)
     const QString word = text.section(u' ', 0, 0).toLower();
     const QString rest = text.section(u' ', 1).trimmed();
     if (const std::optional<StepOffer> offer = std::exchange(m_offer, std::nullopt)) {
-        if (text == m_consent)
+        const ProcedureStep *step = m_rollout->state().plan->step(offer->step);
+        // Scripts for earlier releases give the node's name.
+        if (text == m_watch.file().name || (step && step->nodes == QStringList{text}))
             report(m_session->runner().run(*offer));
         else
             m_printer->say(u"Nothing was run."_s);

@@ -37,6 +37,7 @@ public:
         /// Does the person's part of a step, for the built-in cluster; empty: the person does.
         std::function<void(const ProcedurePlan &, const ProcedureStep &)> perform = {};
         const Agreements *agreements = nullptr; ///< null: no recorder is told
+        QStringList flags = {};                 ///< that a command which goes on needs too
     };
 
     /// The watch runs already or is started by the owner; both outlive this.
@@ -88,7 +89,6 @@ private:
     QSocketNotifier *m_input = nullptr;
     std::optional<GuidePrinter> m_printer;
     std::optional<StepOffer> m_offer; ///< awaits the consent
-    QString m_consent;                ///< the word that gives it
     QString m_pastedFor;              ///< the gate
     QString m_performed;              ///< the step
     QByteArray m_typed;

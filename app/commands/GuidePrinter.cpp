@@ -98,10 +98,46 @@ QJsonObject followLine(const RolloutEvent &event, const RolloutState &state)
     return line;
 }
 
-GuidePrinter::GuidePrinter(Terminal terminal, Form form, const Rollout &rollout, Clock &clock,
+GuidePrinter::GuidePrinter(Terminal terminal, Form form, const Rollout &rollout, Clock &clock, QString command,
                            std::function<void()> broken)
-    : m_terminal(terminal), m_form(form), m_rollout(&rollout), m_clock(clock), m_broken(std::move(broken))
+    : m_terminal(terminal),
+      m_form(form),
+      m_rollout(&rollout),
+      m_clock(clock),
+      m_command(std::move(command)),
+      m_broken(std::move(broken))
 {}
+
+QString GuidePrinter::commandFor(const QString &word) const
+{
+    return QStringList{m_command, word, shellWord(m_rollout->journalPath())}.join(u' ');
+}
+
+void GuidePrinter::interrupted()
+{
+    const RolloutState &state = m_rollout->state();
+    QStringList lines{u"interrupted"_s};
+    if (const ProcedureStep *step = state.current()) {
+        lines.front() += u" at step %1 of %2: %3"_s.arg(
+            QString::number(state.step + 1), QString::number(state.plan->steps.size()), step->title.english());
+        for (const QString &node : state.plan->nodes) {
+            if (isOutOfProxy(state, node))
+                lines << u"%1 is drained, and gets no users until you go on or roll back"_s.arg(node);
+            if (step->worked.contains(node) && m_rollout->cluster() &&
+                evaluateGate({.kind = GateKind::Stopped, .nodes = {node}}, *m_rollout->cluster(), {}).holds())
+                lines << u"%1 is stopped"_s.arg(node);
+        }
+    }
+    if (m_rollout->outage())
+        lines << u"requests through the proxy are failing"_s;
+    if (const CommandRun *run = state.openRun())
+        lines << u"a command may still be running on %1; going on fetches its result, and does not repeat it"_s.arg(
+            run->login);
+    lines << u"to go on: "_s + commandFor(u"--resume"_s);
+    if (!state.openRun() && !state.plan->isRollback() && !m_rollout->remainingUndo().empty())
+        lines << u"to roll back: "_s + commandFor(u"rollback"_s);
+    complainInLines(m_terminal.errors, lines.join(u'\n'));
+}
 
 void GuidePrinter::say(const QString &line)
 {
@@ -207,7 +243,7 @@ void GuidePrinter::happened(const RolloutEvent &event)
                 say(u"  "_s + loss.english());
         }
         if (!m_rollout->remainingUndo().empty())
-            say(u"To be guided back: rollcall guide FILE rollback "_s + shellWord(m_rollout->journalPath()));
+            say(u"To be guided back: "_s + commandFor(u"rollback"_s));
         break;
     case Kind::Completed:
         say(u"%1   complete"_s.arg(time));
@@ -303,9 +339,12 @@ void GuidePrinter::showHold()
         showComparison();
         say(u"  To find out, the soak goes on for up to three minutes in all."_s);
     }
-    const GuideText shown = std::exchange(m_hold, hold ? hold->headline : GuideText());
+    const QJsonObject evidence = soak::holdOf(m_rollout->state());
+    const GuideText shown = std::exchange(m_hold, hold ? soak::reasonOf(evidence) : GuideText());
     if (!hold || shown == m_hold)
         return;
+    if (evidence.contains(u"checking"))
+        return showAdvice(u"checking"_s, *hold);
     showComparison();
     hold->headline.text.prepend(u"On hold. "_s);
     showAdvice(u"held"_s, *hold);

@@ -14,11 +14,14 @@ class GuidePrinter
 public:
     enum class Form { Text, Json, Quiet };
 
-    /// `broken` is called when nobody reads the output any more.
-    GuidePrinter(Terminal terminal, Form form, const Rollout &rollout, Clock &clock, std::function<void()> broken);
+    /// `command` is how the guide is called for this cluster. `broken` is called when nobody reads the output any more.
+    GuidePrinter(Terminal terminal, Form form, const Rollout &rollout, Clock &clock, QString command,
+                 std::function<void()> broken);
 
     void opened(bool isNew);
     void happened(const RolloutEvent &event);
+    /// What is left behind, and the commands that go on from there.
+    void interrupted();
     /// Prints what is new: an outage, a hazard or else the commands, a stall, and the question.
     void update(const StepOffer &offer, bool mayAsk);
     /// Also makes the next update() repeat itself.
@@ -28,6 +31,7 @@ public:
     const QString &asked() const { return m_asked; }
 
 private:
+    QString commandFor(const QString &word) const;
     void write(const QJsonObject &line);
     void showTitle();
     void showStep(const StepOffer &offer);
@@ -42,6 +46,7 @@ private:
     Form m_form;
     const Rollout *m_rollout;
     Clock &m_clock;
+    QString m_command;
     std::function<void()> m_broken;
     QString m_titled;    ///< the step whose title was printed last
     QString m_shown;     ///< the step whose commands were printed and not withdrawn

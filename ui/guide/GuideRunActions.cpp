@@ -63,7 +63,7 @@ void GuidePage::runStep(const QString &action)
         .help = offer.needsSsh() ? u"run-a-step"_s : u"kubernetes"_s};
     if (const auto file = m_clusters.state(m_cluster)->file;
         file->environment == ClusterFile::Environment::Production) {
-        question.typed = step.nodes.size() == 1 ? step.nodes.first() : file->name;
+        question.typed = file->name;
         question.text += u"\n\n"_s + tr("This is production.");
     }
     m_prompts.confirm(this, question, [this, running, offer, isInTerminal] {

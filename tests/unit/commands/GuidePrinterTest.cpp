@@ -17,10 +17,29 @@ TEST(GuidePrinter, EndsWithTheComparisonsThatCouldNotTell)
     QTemporaryFile printed;
     ASSERT_TRUE(printed.open());
     Output out(printed.handle());
-    GuidePrinter printer({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, [] {});
+    GuidePrinter printer({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, {}, [] {});
     printer.happened({.kind = RolloutEvent::Kind::Completed, .utc = bench.cluster.clock.utc()});
     printed.seek(0);
     EXPECT_THAT(printed.readAll().toStdString(), testing::HasSubstr("inconclusive: app1: Too few requests"));
+}
+
+TEST(GuidePrinter, AnInterruptionSaysWhatIsLeftBehindAndHowToGoOn)
+{
+    RolloutBench bench;
+    bench.start(bench.plan(u"restart"_s));
+    ASSERT_TRUE(bench.reach(u"app1.start-again"_s));
+    QTemporaryFile printed;
+    ASSERT_TRUE(printed.open());
+    Output out(printed.handle());
+    GuidePrinter({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, u"rollcall guide a.json"_s,
+                 [] {})
+        .interrupted();
+    printed.seek(0);
+    using testing::HasSubstr;
+    EXPECT_THAT(printed.readAll().toStdString(),
+                testing::AllOf(HasSubstr("app1 is drained"), HasSubstr("app1 is stopped"),
+                               HasSubstr("to go on: rollcall guide a.json --resume " + bench.path.toStdString()),
+                               HasSubstr("to roll back: rollcall guide a.json rollback " + bench.path.toStdString())));
 }
 
 } // namespace rollcall::test
