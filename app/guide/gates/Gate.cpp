@@ -124,6 +124,13 @@ bool isOfPerson(GateKind kind)
 
 } // namespace
 
+bool needsPeers(GateKind kind)
+{
+    using enum GateKind;
+    return std::ranges::count(std::array{SameConfiguration, InCluster, LeftCluster, Goroutines, Clocks, InProxy},
+                              kind) > 0;
+}
+
 QString gateKindName(GateKind kind)
 {
     for (const Row &row : rows) {
@@ -166,6 +173,8 @@ Baseline baselineOf(const ClusterState &state)
             before.migrations = schema->migrations;
         if (const ConfigFact *config = current(target->facts.config))
             before.configDigest = gates::digestOf(*config);
+        if (const TargetState *primary = primaryOf(state))
+            before.lastMigration = primary->facts.database->value.migration;
         baseline.emplace(target->settings.name, std::move(before));
     }
     return baseline;

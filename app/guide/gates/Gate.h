@@ -55,6 +55,8 @@ inline bool isOfDatabase(GateKind kind)
 {
     return kind >= GateKind::CaughtUp && kind <= GateKind::Promoted;
 }
+/// Whether it means nothing on a site of one server.
+bool needsPeers(GateKind kind);
 QString gateKindName(GateKind kind); ///< `out-of-proxy`, as procedures have it
 std::optional<GateKind> gateKindFromName(QStringView name);
 
@@ -96,6 +98,7 @@ struct NodeBefore
     QString configHash = {};
     std::vector<int> migrations = {}; ///< ascending
     QString configDigest = {};        ///< of its whole configuration; a node without peers reports no `configHash`
+    QString lastMigration = {};       ///< as the database names it; older nodes list no `migrations`
     bool operator==(const NodeBefore &) const = default;
 };
 /// By the node's name.

@@ -38,6 +38,12 @@ GateResult result(Verdict verdict, const char *text, QJsonObject values, std::op
     return made;
 }
 
+bool isFromNode(const TargetState &target, const Outcome &outcome)
+{
+    const auto &identity = target.facts.identity;
+    return outcome.isFromNode || (identity && identity->isCurrent && identity->at == outcome.at);
+}
+
 QString nameOf(const TargetState &target)
 {
     return target.settings.name;

@@ -52,6 +52,8 @@ GateResult result(GateResult::Verdict verdict, const char *text, QJsonObject val
                   std::optional<TimePoint> at = {}, bool isForPerson = false);
 /// The most exact version that the node has reported; empty if none.
 QString releaseOf(const TargetState &node);
+/// Whether the product made the answer, and not a proxy: only then it says which version it is.
+bool isFromNode(const TargetState &target, const Outcome &outcome);
 QString digestOf(const ConfigFact &config);
 QString nameOf(const TargetState &target);
 QStringList namesOf(const std::vector<const TargetState *> &targets);

@@ -5,7 +5,6 @@
 
 #include "cluster/ProductProfile.h"
 #include "guide/gates/Traffic.h"
-#include "health/state/RestartRisk.h"
 #include "health/state/SiteShape.h"
 
 #include <QCoreApplication>
@@ -32,6 +31,23 @@ bool hasOtherSigns(const TargetState &node, TimePoint refusedAt)
                        [&](const auto &entry) { return entry.second.isContact() && entry.second.at > refusedAt; });
 }
 
+/// Whether a proxy in front of the node answered that it cannot reach it. Many products answer 503 themselves.
+bool isMissedByProxy(const Judging &judging, const TargetState &node, const Outcome &last)
+{
+    const bool tellsBy503 = isOnlyBehindProxy(*judging.state.file) || profileOf(node.settings.product).hasOwnHeaders;
+    return !isFromNode(node, last) && (last.status == 502 || (last.status == 503 && tellsBy503));
+}
+
+bool isGivenUpByProxy(const TargetState &node, const Outcome &last)
+{
+    return last.status == 504 && !isFromNode(node, last);
+}
+
+bool isOwnAnswer(const Judging &judging, const TargetState &node, const Outcome &last)
+{
+    return last.isContact() && !isMissedByProxy(judging, node, last) && !isGivenUpByProxy(node, last);
+}
+
 NodeResult failed(const Judging &judging, const TargetState &node, const Outcome &last)
 {
     const bool isThroughJumpHost = !judging.state.file->jumpHost.isEmpty();
@@ -56,7 +72,7 @@ NodeResult failed(const Judging &judging, const TargetState &node, const Outcome
                                 {},
                                 last.at};
     }
-    if (last.failure == NetFailure::Timeout)
+    if (last.failure == NetFailure::Timeout || isGivenUpByProxy(node, last))
         return {Verdict::NotYet,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} is silent. A stopped service refuses connections: this one "
                                                "hangs, or its machine is off."),
@@ -185,15 +201,13 @@ NodeResult stopped(const Judging &judging, const TargetState &node)
     const Outcome *last = judging.lastExchange(node);
     if (!last)
         return notAsked();
-    const bool hasFront = isOnlyBehindProxy(*judging.state.file) ||
-                          (RestartRisk::of(node.settings.product).stopsParts && last->status == 502);
-    if (hasFront && !last->isFromNode && (last->status == 502 || last->status == 503))
+    if (isMissedByProxy(judging, node, *last))
         return {Verdict::Holds,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer the proxy."),
                 "{nodes} do not answer the proxy.",
                 {},
                 last->at};
-    if (last->isContact())
+    if (isOwnAnswer(judging, node, *last))
         return {Verdict::NotYet,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} still answers."),
                 "{nodes} still answer.",
@@ -207,7 +221,7 @@ NodeResult restarted(const Judging &judging, const TargetState &node)
     const Outcome *last = judging.lastExchange(node);
     if (!last || !judging.context.since)
         return notAsked();
-    if (!last->isContact())
+    if (!isOwnAnswer(judging, node, *last))
         return {Verdict::NotYet,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer yet."),
                 "{nodes} do not answer yet.",
@@ -240,7 +254,9 @@ NodeResult restarted(const Judging &judging, const TargetState &node)
     }
     if (isReboot) { // the next step proves the boot, so here a gap is enough
         const Reachability &reach = node.facts.reachability;
-        if (reach.answersSince > since && reach.beganWhileWatched)
+        const auto *stops = judging.context.stopped;
+        if ((reach.answersSince > since && reach.beganWhileWatched) ||
+            (stops && stops->contains(nameOf(node)) && stops->at(nameOf(node)) > since))
             return {Verdict::Holds,
                     QT_TRANSLATE_N_NOOP("Wording", "{nodes} was away, and answers again."),
                     "{nodes} were away, and answer again.",
@@ -281,7 +297,7 @@ NodeResult healthy(const Judging &judging, const TargetState &node)
                 "{nodes} answer, but not when asked about their database and file store: one of them hangs.",
                 {},
                 silent->at};
-    if (!last->isContact())
+    if (!isOwnAnswer(judging, node, *last))
         return {Verdict::NotYet,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer."),
                 "{nodes} do not answer.",
@@ -327,7 +343,7 @@ NodeResult version(const Judging &judging, const TargetState &node)
     const Known<IdentityFact> *identity = judging.fresh(node, node.facts.identity);
     const Known<HealthFact> *health = healthWithRelease(node.facts);
     const Outcome *last = judging.lastExchange(node);
-    const bool answers = last && last->isContact();
+    const bool answers = last && isOwnAnswer(judging, node, *last);
     const bool mayAsk = !judging.gate.question.isEmpty();
     if (!answers ||
         (health ? !judging.fresh(node, node.facts.health) && !judging.fresh(node, node.facts.deepHealth) : !identity))

@@ -56,20 +56,18 @@ GateResult withoutProxy()
                   {}, true);
 }
 
-/// A node made it, not the proxy: only then it says which version it is.
-bool isFromNode(const TargetState &proxy, const Outcome &outcome)
-{
-    const auto &identity = proxy.facts.identity;
-    return outcome.isFromNode || (identity && identity->isCurrent && identity->at == outcome.at);
-}
-
 bool mayBeSticky(const Judging &judging)
 {
     return !judging.context.stickyNode.isEmpty() || isStickyOnPurpose(*judging.state.file);
 }
 
-GateResult unnamed()
+GateResult unnamed(const Judging &judging)
 {
+    if (namesUpstreams(judging.proxy->facts))
+        return result(Verdict::Unknown,
+                      QT_TRANSLATE_NOOP("Wording", "Which node the proxy leads to cannot be told: the server that its "
+                                                   "answers name is not in the cluster file."),
+                      {}, {}, true);
     return result(Verdict::Unknown,
                   QT_TRANSLATE_NOOP("Wording",
                                     "Which node the proxy leads to cannot be told: its answers name none, and too few "
@@ -91,17 +89,17 @@ GateResult onlyReached(const Judging &judging, TargetId node, const QStringList 
 
 /// For connections that cannot tell. `otherwise` is the result once it is clear that the counters cannot either.
 GateResult byCounters(const Judging &judging, NodeResult (*judge)(const Judging &, const TargetState &),
-                      const GateResult &otherwise = unnamed())
+                      const std::optional<GateResult> &otherwise = {})
 {
     GateResult counted = judging.eachNode(judge);
-    return counted.isForPerson ? otherwise : counted;
+    return !counted.isForPerson ? counted : otherwise ? *otherwise : unnamed(judging);
 }
 
 /// Whether waiting for more connections is useless.
 bool areNodesUnnamed(const Judging &judging)
 {
     const std::vector<Connections> kinds = allRecent(judging);
-    return !profileOf(judging.state.file->product).hasOwnHeaders ||
+    return (!profileOf(judging.state.file->product).hasOwnHeaders && !namesUpstreams(judging.proxy->facts)) ||
            (connectionsSeen(judging) >= 4 &&
             std::ranges::all_of(kinds, [](const Connections &each) { return each.empty() || !isAttributed(each); }));
 }
@@ -230,7 +228,7 @@ GateResult anyByConnections(const Judging &judging)
                                                    "{nodes}."),
                       {{u"count"_s, wanted}, {u"nodes"_s, namesValue(judging.gate.nodes)}});
     if (areNodesUnnamed(judging) || connectionsSeen(judging) >= wanted)
-        return anyByCounters(judging, unnamed());
+        return anyByCounters(judging, unnamed(judging));
     return result(Verdict::Unknown,
                   QT_TRANSLATE_NOOP("Wording", "New connections through the proxy so far: {seen} of {count}."),
                   {{u"seen"_s, connectionsSeen(judging)}, {u"count"_s, wanted}});

@@ -304,10 +304,25 @@ private:
         return result;
     }
 
+    /// One server has no others to agree with, and its proxy can only lead to it.
+    std::vector<GateTemplate> forThisSite(std::vector<GateTemplate> gates) const
+    {
+        if (m_file.kubernetes || m_nodes.settings.size() > 1)
+            return gates;
+        const auto reached = std::ranges::find_if(gates, [this](const GateTemplate &each) {
+            return each.kind == GateKind::InProxy && each.of == Scope::Own && isMeant(each.when, m_nodes.order.front());
+        });
+        if (reached != gates.end() && m_file.hasProxy() &&
+            std::ranges::count(gates, GateKind::ProxyUp, &GateTemplate::kind) == 0)
+            reached->kind = GateKind::ProxyUp;
+        std::erase_if(gates, [](const GateTemplate &each) { return needsPeers(each.kind); });
+        return gates;
+    }
+
     std::vector<Gate> gates(const std::vector<GateTemplate> &from, const QString &prefix, const QStringList &nodes)
     {
         std::vector<Gate> made;
-        for (const GateTemplate &each : from) {
+        for (const GateTemplate &each : forThisSite(from)) {
             const auto isFor = [&](const QString &node) { return isMeant(each.when, node); };
             if (std::ranges::none_of(nodes.isEmpty() ? m_nodes.order : nodes, isFor) ||
                 (!each.since.isEmpty() && lastOf(each.since, nodes).isEmpty()))

@@ -112,6 +112,26 @@ MigrationLock migrationLockOf(const ClusterState &cluster)
                     : QT_TRANSLATE_NOOP("Wording", "The migration lock is taken. Do not stop the server."))};
 }
 
+std::optional<bool> hasDatabaseMigrated(const RolloutState &state, const ClusterState &cluster)
+{
+    const TargetState *primary = primaryOf(cluster);
+    const QString now = primary ? primary->facts.database->value.migration : QString();
+    const QString before = state.before.empty() ? QString() : state.before.begin()->second.lastMigration;
+    if (now.isEmpty() || before.isEmpty())
+        return std::nullopt;
+    if (now != before)
+        return true;
+    // A migration that runs or has failed is not named, so the new version must have got past them all.
+    for (const ProcedureStep &step : state.plan->steps) {
+        for (const Gate &gate : step.exit) {
+            if (gate.kind == GateKind::Version && gate.expected == state.plan->to && state.gates.contains(gate.id) &&
+                state.gates.at(gate.id).verdict == GateResult::Verdict::Holds)
+                return false;
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<GateResult> resultOnceStarted(const Rollout &rollout, const Gate &gate)
 {
     const RolloutState &state = rollout.state();

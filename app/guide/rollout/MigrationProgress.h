@@ -13,6 +13,9 @@ struct MigrationLock
 };
 MigrationLock migrationLockOf(const ClusterState &cluster);
 
+/// By the last migration that the database names, then and now. Absent: it cannot tell.
+std::optional<bool> hasDatabaseMigrated(const RolloutState &state, const ClusterState &cluster);
+
 /// Replaces the check for open transactions once the server may be starting, because a migration is one itself.
 std::optional<GateResult> resultOnceStarted(const Rollout &rollout, const Gate &gate);
 

@@ -48,6 +48,8 @@ QString schemaSince(const RolloutState &state, const ClusterState &cluster)
             now.migrations.size() > before->second.migrations.size())
             return u"moved"_s;
     }
+    if (const std::optional<bool> hasMoved = hasDatabaseMigrated(state, cluster))
+        return *hasMoved ? u"moved"_s : u"same"_s;
     return !wasStarted || isUnchanged ? u"same"_s : u"unknown"_s;
 }
 

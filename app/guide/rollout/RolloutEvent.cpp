@@ -70,7 +70,8 @@ QJsonObject toJson(const Baseline &before)
         nodes.insert(name, QJsonObject{{u"version"_s, node.version},
                                        {u"configHash"_s, node.configHash},
                                        {u"migrations"_s, migrations},
-                                       {u"configDigest"_s, node.configDigest}});
+                                       {u"configDigest"_s, node.configDigest},
+                                       {u"lastMigration"_s, node.lastMigration}});
     }
     return nodes;
 }
@@ -84,6 +85,7 @@ Baseline baselineFrom(const QJsonObject &nodes)
         const QJsonArray migrations = from.value("migrations"_L1).toArray();
         for (const auto &number : migrations)
             node.migrations.push_back(number.toInt());
+        node.lastMigration = from.value("lastMigration"_L1).toString();
         node.configDigest = from.value("configDigest"_L1).toString();
         before.emplace(it.key(), std::move(node));
     }

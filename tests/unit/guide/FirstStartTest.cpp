@@ -3,6 +3,7 @@
 #include "guide/procedure/FirstStart.h"
 #include "RolloutBench.h"
 #include "guide/rollout/MigrationProgress.h"
+#include "guide/rollout/Rollback.h"
 
 #include <gmock/gmock.h>
 
@@ -115,6 +116,26 @@ TEST_F(FirstStart, AResumedUpgradeNamesTheMigration)
     EXPECT_THAT(after(u"142 quick"_s), HasSubstr("slow (2 of 2), which took 1.9 s on the copy"));
     EXPECT_THAT(after(u"143 slow"_s), HasSubstr("last migration in the trial"));
     EXPECT_THAT(after(u"150 strange"_s), testing::Not(HasSubstr("Next")));
+}
+
+TEST_F(FirstStart, ARollbackKnowsFromTheDatabaseWhatTheNodesDidNotList)
+{
+    enter();
+    ASSERT_TRUE(mayStartBehind(0));
+    ASSERT_TRUE(bench.reach(u"app1.undrain"_s));
+    RolloutState state = bench.rollout->state();
+    state.before = baselineOf(*sweep());
+    for (auto &[name, node] : state.before)
+        node.migrations.clear();
+    state.gates.erase(u"app1.start.migrations.changed"_s);
+    const auto notice = [&](const QString &last) {
+        database.migration = last;
+        ClusterState now = *sweep();
+        return schemaNotice(planRollback(state, now).value()).english().toStdString();
+    };
+    EXPECT_THAT(notice(u"141 last_old"_s), HasSubstr("has not moved"));
+    EXPECT_THAT(notice(u"143 slow"_s), HasSubstr("has moved"));
+    EXPECT_THAT(notice({}), HasSubstr("may have moved"));
 }
 
 TEST_F(FirstStart, WithoutALoginItSaysWhatWasNotChecked)
