@@ -3187,6 +3187,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>The cause is fixed</source>
         <translation>Die Ursache ist behoben</translation>
     </message>
+    <message>
+        <source>Keep this version</source>
+        <translation>Diese Version behalten</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
@@ -4441,6 +4445,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Open Setup</source>
         <translation>Einrichtung öffnen</translation>
     </message>
+    <message>
+        <source>Open the guide to go on or roll back.</source>
+        <translation>Öffnen Sie die Anleitung, um fortzufahren oder zurückzurollen.</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>Zur Anleitung</translation>
+    </message>
 </context>
 <context>
     <name>ProxyForm</name>
@@ -5225,6 +5237,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Answers in %1</source>
         <translation>Antwortet in %1</translation>
+    </message>
+    <message>
+        <source>Drained</source>
+        <translation>Herausgenommen</translation>
+    </message>
+    <message>
+        <source>Drained · %1</source>
+        <translation>Herausgenommen · %1</translation>
     </message>
 </context>
 <context>
@@ -18627,6 +18647,61 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
         <translation>gitlab.rb nennt den Port von PgBouncer, und eine Sicherung darüber kann GitLab lahmlegen. Führen Sie gitlab-backup im nächsten Schritt mit GITLAB_BACKUP_PGHOST und GITLAB_BACKUP_PGPORT der primären Datenbank aus. Auch das Paket kann Sicherungen anlegen; behalten Sie daher bis zum Ende eine leere Datei /etc/gitlab/skip-auto-backup.</translation>
+    </message>
+    <message>
+        <source>The proxy sends no new requests to {nodes}.</source>
+        <translation>Der Proxy schickt keine neuen Anfragen an {nodes}.</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the server that its answers name is not in the cluster file.</source>
+        <translation>Zu welchem Knoten der Proxy führt, ist nicht erkennbar: Der Server, den seine Antworten nennen, steht nicht in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>{nodes} runs {version}, which {person} accepted.</source>
+        <translation>Auf {nodes} läuft {version}; {person} hat das akzeptiert.</translation>
+    </message>
+    <message>
+        <source>Did you mean to install {version}? A yes counts for all nodes. If not, roll back.</source>
+        <translation>Wollten Sie {version} installieren? Ein Ja gilt für alle Knoten. Falls nicht, rollen Sie zurück.</translation>
+    </message>
+    <message>
+        <source>This maintenance did not plan a new version. Roll back. If you want {version}, plan it as an upgrade, or name it when you start the maintenance (--to).</source>
+        <translation>Für diese Wartung war keine neue Version geplant. Rollen Sie zurück. Wenn Sie {version} wollen, planen Sie ein Upgrade oder geben Sie die Version beim Start der Wartung an (--to).</translation>
+    </message>
+    <message>
+        <source>checking the fix</source>
+        <translation>Korrektur wird geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking the fix: {count} attempt has worked so far.</source>
+        <translation>
+            <numerusform>Die Korrektur wird geprüft: Bisher war {count} Versuch erfolgreich.</numerusform>
+            <numerusform>Die Korrektur wird geprüft: Bisher waren {count} Versuche erfolgreich.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the fix: no attempt has been seen yet.</source>
+        <translation>Die Korrektur wird geprüft: Bisher gab es keinen Versuch.</translation>
+    </message>
+    <message>
+        <source>Checking the fix.</source>
+        <translation>Die Korrektur wird geprüft.</translation>
+    </message>
+    <message>
+        <source>Before the fix: {hold}</source>
+        <translation>Vor der Korrektur: {hold}</translation>
+    </message>
+    <message>
+        <source>The guide goes on once enough attempts have worked. If there are few users, try it yourself on {nodes}.</source>
+        <translation>Die Anleitung fährt fort, sobald genug Versuche erfolgreich waren. Bei wenigen Benutzern probieren Sie es selbst auf {nodes} aus.</translation>
+    </message>
+    <message>
+        <source>The guide goes on once it is sure. That may take a few minutes.</source>
+        <translation>Die Anleitung fährt fort, sobald das Ergebnis feststeht. Das kann einige Minuten dauern.</translation>
+    </message>
+    <message>
+        <source>the guide is checking the fix on {nodes}</source>
+        <translation>die Anleitung prüft die Korrektur auf {nodes}</translation>
     </message>
 </context>
 <context>

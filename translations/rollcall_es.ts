@@ -3187,6 +3187,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>The cause is fixed</source>
         <translation>La causa está corregida</translation>
     </message>
+    <message>
+        <source>Keep this version</source>
+        <translation>Mantener esta versión</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
@@ -4441,6 +4445,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Open Setup</source>
         <translation>Abrir Accesos</translation>
     </message>
+    <message>
+        <source>Open the guide to go on or roll back.</source>
+        <translation>Abra la guía para continuar o revertir.</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>Abrir la Guía</translation>
+    </message>
 </context>
 <context>
     <name>ProxyForm</name>
@@ -5225,6 +5237,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Answers in %1</source>
         <translation>Responde en %1</translation>
+    </message>
+    <message>
+        <source>Drained</source>
+        <translation>Retirado</translation>
+    </message>
+    <message>
+        <source>Drained · %1</source>
+        <translation>Retirado · %1</translation>
     </message>
 </context>
 <context>
@@ -18627,6 +18647,61 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
         <translation>gitlab.rb indica el puerto de PgBouncer, y una copia a través de él puede dejar GitLab fuera de servicio. En el paso siguiente, ejecute gitlab-backup con GITLAB_BACKUP_PGHOST y GITLAB_BACKUP_PGPORT apuntando a la base de datos primaria. El paquete también puede hacer copias, así que mantenga un archivo vacío /etc/gitlab/skip-auto-backup hasta terminar.</translation>
+    </message>
+    <message>
+        <source>The proxy sends no new requests to {nodes}.</source>
+        <translation>El proxy no envía solicitudes nuevas a {nodes}.</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the server that its answers name is not in the cluster file.</source>
+        <translation>No se puede saber a qué nodo lleva el proxy: el servidor que indican sus respuestas no está en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>{nodes} runs {version}, which {person} accepted.</source>
+        <translation>{nodes} ejecuta {version}, y {person} lo ha aceptado.</translation>
+    </message>
+    <message>
+        <source>Did you mean to install {version}? A yes counts for all nodes. If not, roll back.</source>
+        <translation>¿Quería instalar {version}? Un sí vale para todos los nodos. Si no, revierta.</translation>
+    </message>
+    <message>
+        <source>This maintenance did not plan a new version. Roll back. If you want {version}, plan it as an upgrade, or name it when you start the maintenance (--to).</source>
+        <translation>Este mantenimiento no preveía una versión nueva. Revierta. Si quiere {version}, planifique una actualización o indíquela al iniciar el mantenimiento (--to).</translation>
+    </message>
+    <message>
+        <source>checking the fix</source>
+        <translation>comprobando la corrección</translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking the fix: {count} attempt has worked so far.</source>
+        <translation>
+            <numerusform>Comprobando la corrección: hasta ahora ha funcionado {count} intento.</numerusform>
+            <numerusform>Comprobando la corrección: hasta ahora han funcionado {count} intentos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the fix: no attempt has been seen yet.</source>
+        <translation>Comprobando la corrección: aún no se ha visto ningún intento.</translation>
+    </message>
+    <message>
+        <source>Checking the fix.</source>
+        <translation>Comprobando la corrección.</translation>
+    </message>
+    <message>
+        <source>Before the fix: {hold}</source>
+        <translation>Antes de la corrección: {hold}</translation>
+    </message>
+    <message>
+        <source>The guide goes on once enough attempts have worked. If there are few users, try it yourself on {nodes}.</source>
+        <translation>La guía continúa cuando hayan funcionado suficientes intentos. Si hay pocos usuarios, pruébelo usted en {nodes}.</translation>
+    </message>
+    <message>
+        <source>The guide goes on once it is sure. That may take a few minutes.</source>
+        <translation>La guía continúa cuando el resultado sea seguro. Puede tardar unos minutos.</translation>
+    </message>
+    <message>
+        <source>the guide is checking the fix on {nodes}</source>
+        <translation>la guía está comprobando la corrección en {nodes}</translation>
     </message>
 </context>
 <context>

@@ -3187,6 +3187,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>The cause is fixed</source>
         <translation>La cause est corrigée</translation>
     </message>
+    <message>
+        <source>Keep this version</source>
+        <translation>Garder cette version</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
@@ -4441,6 +4445,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Open Setup</source>
         <translation>Ouvrir la page Accès</translation>
     </message>
+    <message>
+        <source>Open the guide to go on or roll back.</source>
+        <translation>Ouvrez le guide pour continuer ou revenir en arrière.</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>Ouvrir le Guide</translation>
+    </message>
 </context>
 <context>
     <name>ProxyForm</name>
@@ -5225,6 +5237,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Answers in %1</source>
         <translation>Répond en %1</translation>
+    </message>
+    <message>
+        <source>Drained</source>
+        <translation>Retiré</translation>
+    </message>
+    <message>
+        <source>Drained · %1</source>
+        <translation>Retiré · %1</translation>
     </message>
 </context>
 <context>
@@ -18627,6 +18647,61 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
         <translation>gitlab.rb indique le port de PgBouncer, et une sauvegarde qui passe par lui peut faire tomber GitLab. À l’étape suivante, lancez gitlab-backup avec GITLAB_BACKUP_PGHOST et GITLAB_BACKUP_PGPORT pointant sur la base primaire. Le paquet peut lui aussi faire des sauvegardes&#xa0;; gardez donc un fichier vide /etc/gitlab/skip-auto-backup jusqu’à la fin.</translation>
+    </message>
+    <message>
+        <source>The proxy sends no new requests to {nodes}.</source>
+        <translation>Le proxy n’envoie plus de nouvelles requêtes à {nodes}.</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the server that its answers name is not in the cluster file.</source>
+        <translation>Impossible de savoir vers quel nœud mène le proxy : le serveur que nomment ses réponses ne figure pas dans le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>{nodes} runs {version}, which {person} accepted.</source>
+        <translation>{nodes} exécute {version}, ce que {person} a accepté.</translation>
+    </message>
+    <message>
+        <source>Did you mean to install {version}? A yes counts for all nodes. If not, roll back.</source>
+        <translation>Vouliez-vous installer {version} ? Un oui vaut pour tous les nœuds. Sinon, revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>This maintenance did not plan a new version. Roll back. If you want {version}, plan it as an upgrade, or name it when you start the maintenance (--to).</source>
+        <translation>Cette maintenance ne prévoyait pas de nouvelle version. Revenez en arrière. Si vous voulez {version}, planifiez une mise à niveau ou indiquez-la au début de la maintenance (--to).</translation>
+    </message>
+    <message>
+        <source>checking the fix</source>
+        <translation>correctif en vérification</translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking the fix: {count} attempt has worked so far.</source>
+        <translation>
+            <numerusform>Vérification du correctif : {count} tentative a réussi jusqu’ici.</numerusform>
+            <numerusform>Vérification du correctif : {count} tentatives ont réussi jusqu’ici.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the fix: no attempt has been seen yet.</source>
+        <translation>Vérification du correctif : aucune tentative pour l’instant.</translation>
+    </message>
+    <message>
+        <source>Checking the fix.</source>
+        <translation>Vérification du correctif.</translation>
+    </message>
+    <message>
+        <source>Before the fix: {hold}</source>
+        <translation>Avant le correctif : {hold}</translation>
+    </message>
+    <message>
+        <source>The guide goes on once enough attempts have worked. If there are few users, try it yourself on {nodes}.</source>
+        <translation>Le guide reprend dès qu’assez de tentatives ont réussi. S’il y a peu d’utilisateurs, essayez vous-même sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>The guide goes on once it is sure. That may take a few minutes.</source>
+        <translation>Le guide reprend dès que le résultat est sûr. Cela peut prendre quelques minutes.</translation>
+    </message>
+    <message>
+        <source>the guide is checking the fix on {nodes}</source>
+        <translation>le guide vérifie le correctif sur {nodes}</translation>
     </message>
 </context>
 <context>

@@ -3183,6 +3183,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>The cause is fixed</source>
         <translation>原因は解消済みです</translation>
     </message>
+    <message>
+        <source>Keep this version</source>
+        <translation>このバージョンを使う</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
@@ -4423,6 +4427,14 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Open Setup</source>
         <translation>セットアップを開く</translation>
     </message>
+    <message>
+        <source>Open the guide to go on or roll back.</source>
+        <translation>続行またはロールバックするには、ガイドを開いてください。</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>ガイドを開く</translation>
+    </message>
 </context>
 <context>
     <name>ProxyForm</name>
@@ -5204,6 +5216,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Answers in %1</source>
         <translation>応答時間 %1</translation>
+    </message>
+    <message>
+        <source>Drained</source>
+        <translation>切り離し済み</translation>
+    </message>
+    <message>
+        <source>Drained · %1</source>
+        <translation>切り離し済み · %1</translation>
     </message>
 </context>
 <context>
@@ -18406,6 +18426,60 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>gitlab.rb names PgBouncer&apos;s port, and a backup through it can take GitLab down. Run the next step&apos;s gitlab-backup with GITLAB_BACKUP_PGHOST and GITLAB_BACKUP_PGPORT set to the primary database. The package can make backups too, so keep an empty /etc/gitlab/skip-auto-backup until you are done.</source>
         <translation>gitlab.rb には PgBouncer のポートが指定されています。PgBouncer 経由でバックアップすると GitLab が停止するおそれがあります。次のステップの gitlab-backup は、GITLAB_BACKUP_PGHOST と GITLAB_BACKUP_PGPORT にプライマリデータベースを指定して実行してください。パッケージもバックアップを作成することがあるため、完了するまで空の /etc/gitlab/skip-auto-backup を置いておいてください。</translation>
+    </message>
+    <message>
+        <source>The proxy sends no new requests to {nodes}.</source>
+        <translation>プロキシは{nodes}に新しいリクエストを送っていません。</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the server that its answers name is not in the cluster file.</source>
+        <translation>プロキシの転送先ノードを判別できません。応答に示されたサーバーがクラスターファイルにありません。</translation>
+    </message>
+    <message>
+        <source>{nodes} runs {version}, which {person} accepted.</source>
+        <translation>{nodes}は{version}で動作しています。{person}が承認しました。</translation>
+    </message>
+    <message>
+        <source>Did you mean to install {version}? A yes counts for all nodes. If not, roll back.</source>
+        <translation>{version}のインストールは意図したものですか？「はい」はすべてのノードに適用されます。意図していなければ、ロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>This maintenance did not plan a new version. Roll back. If you want {version}, plan it as an upgrade, or name it when you start the maintenance (--to).</source>
+        <translation>このメンテナンスでは新しいバージョンは予定されていません。ロールバックしてください。{version}を使う場合は、アップグレードとして計画するか、メンテナンスの開始時に指定してください（--to）。</translation>
+    </message>
+    <message>
+        <source>checking the fix</source>
+        <translation>修正を確認中</translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking the fix: {count} attempt has worked so far.</source>
+        <translation>
+            <numerusform>修正を確認中：これまでに{count}回成功しました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the fix: no attempt has been seen yet.</source>
+        <translation>修正を確認中：まだ試行がありません。</translation>
+    </message>
+    <message>
+        <source>Checking the fix.</source>
+        <translation>修正を確認中です。</translation>
+    </message>
+    <message>
+        <source>Before the fix: {hold}</source>
+        <translation>修正前：{hold}</translation>
+    </message>
+    <message>
+        <source>The guide goes on once enough attempts have worked. If there are few users, try it yourself on {nodes}.</source>
+        <translation>十分な回数の成功を確認すると、ガイドは先に進みます。ユーザーが少ない場合は、{nodes}でご自身で試してください。</translation>
+    </message>
+    <message>
+        <source>The guide goes on once it is sure. That may take a few minutes.</source>
+        <translation>確認できしだい、ガイドは先に進みます。数分かかることがあります。</translation>
+    </message>
+    <message>
+        <source>the guide is checking the fix on {nodes}</source>
+        <translation>ガイドが{nodes}の修正を確認中</translation>
     </message>
 </context>
 <context>

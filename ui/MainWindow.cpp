@@ -110,7 +110,8 @@ void MainWindow::addPages()
                             m_parts.prompts,
                             m_parts.clusters,
                             m_parts.guide ? m_parts.guide->hosts() : nullptr,
-                            m_parts.opened};
+                            m_parts.opened,
+                            m_parts.guide};
     m_board = new BoardPage(timed, m_parts.settings);
     auto *incidents = new IncidentsPage(live);
     add(m_board);

@@ -16,6 +16,7 @@ class QVBoxLayout;
 
 namespace rollcall {
 
+class GuideSessions;
 class HostAccess;
 class NoticeBar;
 class OpenedBundle;
@@ -30,6 +31,7 @@ struct PageContext
     OpenClusters &live = clusters;  ///< their present, where `clusters` follows the time strip
     HostAccess *hosts = nullptr;    ///< null: nothing is read over ssh
     OpenedBundle *opened = nullptr; ///< the files that this window is about; null: none
+    GuideSessions *guide = nullptr; ///< null: this window guides nothing
 };
 
 /// A place in the window.

@@ -10,6 +10,7 @@
 #include "health/activities/ActivityWording.h"
 #include "health/activities/Doubts.h"
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/Regression.h"
 #include "health/catalogue/Sources.h"
 #include "health/parts/PartSubject.h"
 #include "health/rules/WayOfUsers.h"
@@ -68,6 +69,8 @@ public:
           m_findings(findings),
           m_phrases(wording.language(), state.file.get())
     {
+        std::erase_if(m_findings,
+                      [&state](const Finding &each) { return Regression::isOutOfReach(each, state.findings); });
         for (const TargetStatePtr &target : state.targets) {
             if (countsForUsers(*state.file, target->id))
                 count(target->facts);
@@ -124,7 +127,9 @@ public:
         if (const Finding *held = find(Code::UpgradeHeld); held && !held->targets.empty())
             return {ImpactLevel::Unknown, share(),
                     FindingText(m_phrases, *held, held->targets, 3)
-                        .say({QT_TRANSLATE_NOOP("Wording", "Any users who reach {nodes} may be affected.")})};
+                        .say({held->evidence.contains(u"drained")
+                                  ? QT_TRANSLATE_NOOP("Wording", "The proxy sends no new requests to {nodes}.")
+                                  : QT_TRANSLATE_NOOP("Wording", "Any users who reach {nodes} may be affected.")})};
         return withoutFailures();
     }
 
@@ -374,7 +379,7 @@ private:
     }
 
     const ClusterState &m_state;
-    const std::vector<Finding> &m_findings;
+    std::vector<Finding> m_findings;
     const Phrases m_phrases;
     UserRequests m_requests;
     TimePoint m_awayAt = TimePoint::min(); ///< of the node that went last

@@ -37,6 +37,8 @@ void describe(Incident &incident, const ClusterState &state, Finding finding)
     // The cause stays with the incident, also when the log has been forgotten.
     if (incident.code == finding.code && incident.evidence.contains(u"log") && !finding.evidence.contains(u"log"))
         finding.evidence.insert(u"log", incident.evidence.value(u"log"));
+    if (finding.code == Code::UpgradeHeld) // the incident keeps saying what was worse
+        finding.evidence.remove(u"checking");
     if (incident.code != finding.code || incident.targets != targets || incident.evidence != finding.evidence ||
         !incident.first)
         incident.message = Wording().message(*state.file, finding);

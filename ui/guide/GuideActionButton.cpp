@@ -48,6 +48,7 @@ void GuideActionButton::setChoices(std::vector<GuideAction> actions)
     m_actions = std::move(actions);
     const auto shown = [](QString text) { return text.replace(u'&', u"&&"_s); };
     m_waiting->setTextOrHide(waiting);
+    setButtonRole(m_primary, waiting.isEmpty() ? ButtonRole::Primary : ButtonRole::Plain);
     m_primary->setText(shown(m_actions.front().text));
     m_more->menu()->clear();
     for (const GuideAction &action : m_actions) {

@@ -142,15 +142,17 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
     if (const GateStatus *question = rollout.question()) {
         const QString &gate = question->gate.id;
         const bool isHeld = asksWhetherFixed(rollout);
-        if (isHeld)
+        const bool isOfVersion = question->gate.kind == GateKind::Version && question->result.isDoubtful;
+        if (isHeld || isOfVersion)
             next.push_back({u"rollback"_s, {}, GuideRuns::tr("Roll Back…")});
         if (!state.isPaused) // a yes against what is seen should not be one key away
             (question->result.isDoubtful ? next : others)
                 .push_back({u"deny"_s, gate, GuideRuns::tr("No, or don't know: pause")});
         if (!rollout.isRejected(gate))
-            next.push_back(
-                {u"confirm"_s, gate,
-                 isHeld ? GuideRuns::tr("The cause is fixed") : confirmationOf(question->gate, *state.current())});
+            next.push_back({u"confirm"_s, gate,
+                            isHeld        ? GuideRuns::tr("The cause is fixed")
+                            : isOfVersion ? GuideRuns::tr("Keep this version")
+                                          : confirmationOf(question->gate, *state.current())});
         if (question->gate.takesOutput())
             next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
     }

@@ -22,8 +22,8 @@ struct GuideSoak
 
 GuideSection comparisonOf(const soak::Trial &trial, const ProcedurePlan &plan)
 {
-    static constexpr std::array Marks{GuideMark::Unknown, GuideMark::Good, GuideMark::Warning, GuideMark::Warning,
-                                      GuideMark::Bad};
+    static constexpr std::array Marks{GuideMark::Unknown, GuideMark::Good,    GuideMark::Warning,
+                                      GuideMark::Warning, GuideMark::Waiting, GuideMark::Bad};
     const QList<QStringList> table = soak::tableOf(trial, plan, words::wording().language());
     GuideSection section{.id = u"comparison"_s,
                          .heading = trial.sides().version.isEmpty()
@@ -68,10 +68,12 @@ void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
             });
         std::erase_if(sections, [](const GuideSection &each) { return each.isCondition && each.rows.empty(); });
     }
-    GuideSection section{.id = u"hold"_s,
-                         .heading = GuideSoak::tr("On hold"),
-                         .rows = {{.mark = GuideMark::Bad, .text = guide_words::text(hold->headline)}},
-                         .isCondition = true};
+    const bool isChecking = soak::holdOf(rollout.state()).contains(u"checking");
+    GuideSection section{
+        .id = u"hold"_s,
+        .heading = GuideSoak::tr("On hold"),
+        .rows = {{.mark = isChecking ? GuideMark::Waiting : GuideMark::Bad, .text = guide_words::text(hold->headline)}},
+        .isCondition = true};
     if (const auto hazard = hazardOf(rollout); hazard && std::ranges::count(hazard->details, hold->headline) > 0)
         section.rows.clear();
     for (const GuideText &detail : hold->details)

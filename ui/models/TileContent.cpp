@@ -254,6 +254,10 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     if (tile.isPlanned && tile.isGone && !tile.isProxy)
         tile.reason = Tile::tr("Stopped as planned");
 
+    if (const QJsonObject &hold = cluster.plannedWork.hold;
+        hold.contains(u"drained") && hold[u"on"].toArray().contains(target.settings.name) && !tile.isGone)
+        tile.reason = tile.reason.isEmpty() ? Tile::tr("Drained") : Tile::tr("Drained · %1").arg(tile.reason);
+
     if (tile.isGone) {
         const QDate today = cluster.utc.toLocalTime().date();
         const QDateTime seen = reachability.lastContactUtc.toLocalTime();

@@ -4,6 +4,7 @@
 #include "history/ClusterHistory.h"
 #include "incidents/IncidentStory.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
+#include "ui/models/GuideSessions.h"
 #include "ui/panels/CardLinesView.h"
 #include "ui/panels/ProblemChooser.h"
 #include "ui/panels/ProblemSheet.h"
@@ -23,6 +24,7 @@ namespace rollcall {
 
 ProblemCard::ProblemCard(const PageContext &context, QWidget *parent)
     : Panel(context, u"doThisNow"_s, {}, parent),
+      m_sessions(context.guide),
       m_chooser(new ProblemChooser(m_theme, this)),
       m_scroll(makeTextArea(tr("Why, and what to do"))),
       m_why(addLines(u"boardWhy"_s)),
@@ -148,8 +150,11 @@ void ProblemCard::refresh(ClusterKey cluster)
     m_acknowledge->setVisible(incident().has_value());
 }
 
-void ProblemCard::showSheet(const ProblemSheet &sheet)
+void ProblemCard::showSheet(ProblemSheet sheet)
 {
+    const GuideSession *session = m_sessions && !m_clusters.isRecorded() ? m_sessions->of(m_cluster) : nullptr;
+    if (session && !session->state().isOver() && m_problem->cause().code == Code::UpgradeHeld)
+        sheet.leadToOwnGuide();
     m_why->setLines(sheet.why);
     m_evidence->setLines(sheet.evidence);
     m_links->setLines(sheet.links);

@@ -40,7 +40,7 @@ protected:
 private:
     CardLinesView *addLines(const QString &name);
     void addButtons();
-    void showSheet(const ProblemSheet &sheet);
+    void showSheet(ProblemSheet sheet);
     /// Makes the sheet brief if it would push the first step out of sight.
     void keepFirstStepInSight();
     void copy(const QString &command);
@@ -48,6 +48,7 @@ private:
     std::optional<Incident> incident() const;
     int innerWidth() const;
 
+    GuideSessions *m_sessions;
     ClusterHandle m_cluster{m_clusters};
     std::weak_ptr<const ClusterState> m_shown;
     QSize m_shownSize;

@@ -351,6 +351,14 @@ private:
 
 } // namespace
 
+void ProblemSheet::leadToOwnGuide()
+{
+    steps.assign(1, Step());
+    steps.front().text = tr("Open the guide to go on or roll back.");
+    action = tr("Open the Guide");
+    guide = {.page = u"guide"_s};
+}
+
 void ProblemSheet::addStory(const ProblemStory &story, int leading, QDate today, bool isBrief)
 {
     using Kind = CardLine::Kind;

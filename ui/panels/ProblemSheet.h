@@ -23,6 +23,8 @@ struct ProblemSheet
 
     /// Logs can only be opened if `isLive`. A brief sheet leaves more to `rest`.
     static ProblemSheet of(const ClusterState &state, const Problem &problem, bool isLive, bool isBrief = false);
+    /// For a hold of a procedure that runs in this window.
+    void leadToOwnGuide();
     /// Adds its quotes, changes, checks and steps. The first `leading` checks that found something count as evidence.
     void addStory(const ProblemStory &story, int leading, QDate today, bool isBrief = false);
 

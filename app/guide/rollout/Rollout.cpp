@@ -8,6 +8,7 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/Statements.h"
+#include "guide/rollout/UnplannedVersion.h"
 #include "guide/soak/Hold.h"
 #include "platform/Process.h"
 
@@ -184,6 +185,12 @@ std::map<QString, TimePoint> Rollout::stoppedNodes() const
                 stopped.insert_or_assign(node, pointOf(memory->second.since));
         }
     }
+    // A step that restarts in one go has no such gate, and the watch takes a proxy's 502 for no restart.
+    const std::optional<TimePoint> begun = m_state.current() ? begunAt(m_state.current()->id) : std::nullopt;
+    for (const auto &[node, at] : m_seenStopped) {
+        if (begun && at > *begun)
+            stopped.try_emplace(node, at);
+    }
     return stopped;
 }
 
@@ -214,10 +221,14 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
     return context;
 }
 
-/// What the nodes have counted, for rates.
+/// What the nodes have counted, for rates, and when they were stopped.
 void Rollout::count(const ClusterState &state)
 {
     for (const TargetStatePtr &target : state.targets) {
+        if (const GateResult down =
+                evaluateGate({.kind = GateKind::Stopped, .nodes = {target->settings.name}}, state, {});
+            !state.file->kubernetes && down.holds() && down.at)
+            m_seenStopped[target->settings.name] = *down.at;
         OwnRequests &own = m_own[target->settings.name];
         for (const auto &[probe, outcome] : target->facts.outcomes) {
             // Metrics have a port of their own, where nobody counts.
@@ -266,11 +277,14 @@ void Rollout::compare()
 {
     if (!soak::comparingGate(m_state.current()) || m_state.phase == Phase::Entering)
         return;
-    if (!m_trial)
+    if (!m_trial) {
         m_trial = std::make_unique<soak::Trial>(
             m_state.figuresBefore,
             std::clamp<Milliseconds>(m_state.soak, std::chrono::minutes(5), std::chrono::minutes(30)));
-    m_trial->observe(*m_cluster, soak::sidesOf(m_state, *m_cluster), soak::holdOf(m_state));
+        if (m_beforeUsers) // proving that users arrive may have taken a while
+            m_trial->countFrom(*m_beforeUsers);
+    }
+    m_trial->observe(*m_cluster, soak::sidesOf(m_state, *m_cluster), soak::holdToCheck(m_state));
     if (soak::holdOf(m_state).isEmpty())
         m_meter.noteHold(m_trial->regression());
 }
@@ -283,6 +297,8 @@ bool Rollout::begin()
         !m_state.times[m_state.step].begunAt.isValid() &&
         std::ranges::any_of(steps, [](const ProcedureStep &step) { return soak::comparingGate(&step) != nullptr; }))
         begun.figures = soak::figuresBefore(*m_cluster);
+    if (const ProcedureStep *step = m_state.current(); !soak::comparingGate(step))
+        m_beforeUsers = std::ranges::count(step->exit, GateKind::InProxy, &Gate::kind) > 0 ? m_cluster : nullptr;
     return record(begun).ok();
 }
 
@@ -307,6 +323,7 @@ bool Rollout::judge()
                 status.result =
                     isEntry && down.holds() ? down : evaluateGate(gate, *m_cluster, contextOf(gate, isEntry, stopped));
             status.result = resultOnceStarted(*this, gate).value_or(status.result);
+            askAboutVersion(status, *this);
             if (gate.kind == GateKind::UsersServed && !status.result.isDoubtful &&
                 hasJustFailed(m_state, gate, m_clock.utc(), m_cluster->file->interval))
                 status.result.isForPerson = false;
@@ -371,6 +388,7 @@ bool Rollout::judgeLasting()
         if (gate.kind == GateKind::InCluster && step && !step->worked.isEmpty())
             continue;
         GateStatus status{gate, evaluateGate(gate, *m_cluster, contextOf(gate, true, stopped)), isEntering};
+        askAboutVersion(status, *this);
         const bool isBroken = status.result.verdict == Verdict::NotYet;
         const auto memory = m_state.gates.find(gate.id);
         const bool wasBroken = memory != m_state.gates.end() && memory->second.verdict == Verdict::NotYet;

@@ -175,9 +175,11 @@ private:
         double count = 0;
     };
     std::map<QString, OwnRequests> m_own;
+    std::map<QString, TimePoint> m_seenStopped; ///< by node, the last time
     QString m_trouble;
     ImpactMeter m_meter;
     std::unique_ptr<soak::Trial> m_trial;
+    ClusterStatePtr m_beforeUsers; ///< when the last step began, if that sends users to its nodes
 };
 
 } // namespace rollcall

@@ -103,7 +103,10 @@ Result<RolloutSession::Options> RolloutSession::turnBack()
         return Error{u"journal.exists"_s, u"%1 is there already"_s.arg(back.journal)};
     if (!state.isOver() && state.openRun())
         return Error{u"rollout.not_allowed"_s, u"a command is still running"_s};
-    Result<ProcedurePlan> plan = planRollback(state, *m_cluster.state());
+    RolloutState latest = state;
+    if (!state.isOver()) // the journal gets these figures only with the abort
+        latest.impact = m_rollout->impact();
+    Result<ProcedurePlan> plan = planRollback(latest, *m_cluster.state());
     if (!plan)
         return plan.error();
     if (const Result<void> aborted = state.isOver() ? Result<void>() : m_rollout->abort(u"rollback"_s); !aborted)

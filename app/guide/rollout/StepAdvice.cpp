@@ -9,6 +9,7 @@
 #include "diagnosis/checks/Checks.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/UnplannedVersion.h"
 #include "guide/soak/Hold.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/catalogue/SafeCommands.h"
@@ -348,6 +349,8 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
         &*awaited == rollout.question() || awaited->gate.kind == GateKind::BackgroundMigrations ||
         !soak::holdOf(state).isEmpty() || (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))
         return std::nullopt;
+    if (std::optional<StepAdvice> unplanned = adviceOnVersion(rollout))
+        return unplanned;
     const std::optional<std::size_t> first = firstOfItsKind(state);
     const bool isOnlyRunning = state.openRun() && awaited->gate.nodes.isEmpty();
     if (isOnlyRunning && !first)

@@ -94,4 +94,12 @@ QJsonObject holdOf(const RolloutState &state)
     return {};
 }
 
+QJsonObject holdToCheck(const RolloutState &state)
+{
+    QJsonObject hold = holdOf(state);
+    if (!hold.isEmpty() && state.gates.at(comparingGate(state.current())->id).since < state.times[state.step].enteredAt)
+        hold.insert(u"checking", true);
+    return hold;
+}
+
 } // namespace rollcall::soak

@@ -17,6 +17,8 @@ GateResult resultOf(const Trial &trial);
 
 /// The evidence of `upgrade.held`; empty if the procedure is not on hold.
 QJsonObject holdOf(const RolloutState &state);
+/// The same for the step's trial. It has `checking` if the nodes were set aside and put back since it was last judged.
+QJsonObject holdToCheck(const RolloutState &state);
 GuideText reasonOf(const QJsonObject &hold);
 
 } // namespace rollcall::soak

@@ -42,6 +42,8 @@ const char *remarkOn(const Row &row)
         return nullptr;
     case Level::Unclear:
         return QT_TRANSLATE_NOOP("Wording", "may be worse");
+    case Level::Checking:
+        return QT_TRANSLATE_NOOP("Wording", "checking the fix");
     case Level::Shared:
     case Level::Worse:
         break;
@@ -49,6 +51,34 @@ const char *remarkOn(const Row &row)
     return row.level == Level::Shared || row.evidence.contains(u"ofOld")
                ? QT_TRANSLATE_NOOP("Wording", "the old nodes got worse")
                : QT_TRANSLATE_NOOP("Wording", "worse");
+}
+
+StepAdvice adviceWhileChecking(const Trial &trial, const QJsonObject &hold)
+{
+    const auto row = std::ranges::find(trial.rows(), Level::Checking, &Row::level);
+    const bool isCounted = row != trial.rows().end() && row->activity;
+    const int worked = isCounted ? int(std::min(row->workedSinceFix, 1e9)) : 0;
+    StepAdvice advice;
+    if (worked > 0)
+        advice.headline = {.text = QString::fromUtf8(
+                               QT_TRANSLATE_N_NOOP("Wording", "Checking the fix: {count} attempt has worked so far.")),
+                           .plural = u"Checking the fix: {count} attempts have worked so far."_s,
+                           .count = worked,
+                           .values = {{u"count"_s, worked}}};
+    else
+        advice.headline.text = QString::fromUtf8(
+            isCounted ? QT_TRANSLATE_NOOP("Wording", "Checking the fix: no attempt has been seen yet.")
+                      : QT_TRANSLATE_NOOP("Wording", "Checking the fix."));
+    advice.details = {
+        {.text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Before the fix: {hold}")),
+         .values = {{u"hold"_s, hold}}},
+        {.text = QString::fromUtf8(
+             isCounted
+                 ? QT_TRANSLATE_NOOP("Wording", "The guide goes on once enough attempts have worked. If there are few "
+                                                "users, try it yourself on {nodes}.")
+                 : QT_TRANSLATE_NOOP("Wording", "The guide goes on once it is sure. That may take a few minutes.")),
+         .values = {{u"nodes"_s, hold[u"on"]}}}};
+    return advice;
 }
 
 } // namespace
@@ -87,6 +117,8 @@ std::optional<StepAdvice> adviceOnHold(const Rollout &rollout)
     const QJsonObject hold = holdOf(rollout.state());
     if (hold.isEmpty() || !rollout.cluster())
         return std::nullopt;
+    if (hold.contains(u"checking") && rollout.trial())
+        return adviceWhileChecking(*rollout.trial(), hold);
     StepAdvice advice{reasonOf(hold)};
     const auto add = [&](const char *text) {
         advice.details.push_back({.text = QString::fromUtf8(text), .values = {{u"nodes"_s, hold[u"on"]}}});

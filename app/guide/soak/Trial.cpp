@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/Trial.h"
+#include "cluster/Roles.h"
 #include "health/activities/ActivityLedger.h"
 
 #include <QJsonArray>
@@ -10,6 +11,14 @@
 using namespace Qt::StringLiterals;
 
 namespace rollcall::soak {
+
+void Trial::countFrom(const ClusterState &state)
+{
+    for (const TargetStatePtr &target : state.targets) {
+        if (const MetricsFact *metrics = current(target->facts.metrics))
+            m_nodes[target->settings.name] = {{target->facts.metrics->at, Figures::of(*target)}, metrics->startTime};
+    }
+}
 
 /// Whether the node has given new metrics.
 bool Trial::read(const TargetState &target)
@@ -53,8 +62,10 @@ bool Trial::readAccessLog(const ClusterState &state)
         return m_sides.changed.contains(each->settings.name) && each->facts.metrics &&
                !each->facts.metrics->value.users.isEmpty();
     });
-    if (isCounted && std::exchange(m_logged, std::nullopt))
+    if (isCounted && std::exchange(m_logged, std::nullopt)) {
         m_changed.clear();
+        m_share = 1;
+    }
     if (isCounted || !state.activities || !state.activities->log ||
         (m_logged && m_logged->at == state.activities->log->at))
         return false;
@@ -68,11 +79,17 @@ bool Trial::readAccessLog(const ClusterState &state)
                (!each->facts.reachability.isLive() || (was && was->at < each->facts.reachability.answersSince) ||
                 std::ranges::count(state.plannedWork.drains, name, &PlannedWork::Work::node) > 0);
     });
-    if (!was || isAway)
+    const auto serving = std::ranges::count_if(state.targets, [&state](const TargetStatePtr &each) {
+        return countsForUsers(*state.file, each->id) && each->facts.reachability.isLive();
+    });
+    m_share = std::min(1.0, double(m_sides.changed.size()) / double(std::max<qint64>(1, serving)));
+    // A proxy that stayed up has logged its 502s of the downtime.
+    if (!was || isAway || (m_share == 1 && was->at < m_firstLook))
         return true;
     Figures added{.goroutines = m_changed.empty() ? 0 : m_changed.back().figures.goroutines};
     for (const WayReading &each : state.activities->log->ways) {
         const int way = int(each.way - activityWays().data());
+        m_share = each.hasOnlyErrors ? 0 : m_share;
         added.attempts[way] = each.total - was->figures.attempts.value(way);
         if (added.attempts[way].failed() > 0 && each.crowd > 1 && (each.status != 401 || each.failing.isProven))
             m_crowded << way;
@@ -105,7 +122,8 @@ void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonOb
     compareActivities();
     comparePlugins(state, unchanged);
     compareGoroutines(unchanged);
-    std::stable_partition(m_rows.begin(), m_rows.end(), [](const Row &row) { return row.level == Level::Worse; });
+    std::ranges::stable_sort(m_rows, std::greater(),
+                             [](const Row &row) { return std::max(row.level, Level::Unclear); });
 }
 
 std::size_t Trial::thirdOf(TimePoint at) const
@@ -125,7 +143,10 @@ Figures Trial::before(const QStringList &nodes) const
 
 Sample Trial::sampleOf(const Readings &readings, int way) const
 {
-    Sample sample{.sum = {.isPresent = true}, .age = age(), .isOfCrowd = m_crowded.contains(way)};
+    Sample sample{.sum = {.isPresent = true},
+                  .age = age(),
+                  .isOfCrowd = m_crowded.contains(way),
+                  .isFixed = m_held.contains(u"checking")};
     for (const Reading &each : readings) {
         const Tally added = each.figures.tally(way);
         sample.sum.attempts += added.attempts;
@@ -142,10 +163,12 @@ Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual,
     const QString held = m_held[u"way"] == nameOfWay(way) && m_held.contains(u"ofOld") == isOfOld
                              ? m_held[u"worse"].toString()
                              : QString();
-    const Level failures = weighFailures(
-        sample, usual,
-        held == u"failures" ? m_held[u"failed"].toDouble() / std::max(1.0, m_held[u"attempts"].toDouble()) : 0);
+    const double heldShare =
+        held == u"failures" ? m_held[u"failed"].toDouble() / std::max(1.0, m_held[u"attempts"].toDouble()) : 0;
+    const Level failures = weighFailures(sample, usual, heldShare);
     Row row{.activity = &activity, .level = std::max(failures, weighTime(sample, usual, activity, held == u"time"))};
+    if (row.level == Level::Checking)
+        row.workedSinceFix = (heldShare > 0 ? sample.sinceFault(heldShare) : sample.sum.attempts).worked;
     if (row.level != Level::Worse)
         return row;
     const Attempts &own = sample.sum.attempts;
@@ -170,11 +193,62 @@ Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual,
     return row;
 }
 
+QJsonObject Trial::collapse(const Figures &ownPast, const Figures &recent) const
+{
+    const auto isOfUsers = [](int way) { return activityWays()[std::size_t(way)].counted.isEmpty(); };
+    const auto isSound = [](const Attempts &some) { return some.broken <= 0.1 * some.count(); };
+    const auto sumOf = [&](const Figures &figures) {
+        Attempts sum;
+        for (const auto &[way, each] : figures.attempts.asKeyValueRange())
+            sum += isOfUsers(way) ? each : Attempts();
+        return sum;
+    };
+    if (m_share == 0 || (!m_unchanged.empty() && !isSound(sumOf(m_unchanged.back().figures))))
+        return {};
+    std::vector<Figures> readings;
+    std::vector<Attempts> requests;
+    for (Reading each : m_changed) {
+        for (auto way = each.figures.attempts.begin(); way != each.figures.attempts.end(); ++way) {
+            if (!isOfUsers(way.key()) || !isSound(ownPast.attempts.value(way.key())) ||
+                !isSound(recent.attempts.value(way.key())))
+                way->broken = 0; // no news
+        }
+        if (const Attempts sum = sumOf(each.figures); sum.worked + sum.broken > 0) {
+            readings.push_back(each.figures);
+            requests.push_back(sum);
+        }
+    }
+    Figures failing;
+    for (const Figures &each : std::span(readings).last(collapseIn(requests, m_share)))
+        failing.add(each);
+    if (failing.attempts.isEmpty())
+        return {};
+    const int way =
+        std::ranges::max(failing.attempts.keys(), {}, [&](int each) { return failing.attempts[each].broken; });
+    Figures peers;
+    for (const Reading &each : m_unchanged)
+        peers.add(each.figures);
+    const Attempts own = sumOf(failing), usual = sumOf(sumOf(peers).count() >= EnoughAttempts ? peers : ownPast);
+    QJsonObject evidence{{u"worse"_s, u"failures"_s},
+                         {u"failed"_s, own.failed()},
+                         {u"attempts"_s, own.count()},
+                         {u"usualFailed"_s, usual.failed()},
+                         {u"usualAttempts"_s, usual.count()},
+                         {u"most"_s, own.failed() > own.worked},
+                         {u"ofAnyKind"_s, true},
+                         {u"activity"_s, activityWays()[std::size_t(way)].activity->id},
+                         {u"way"_s, nameOfWay(way)}};
+    if (m_logged)
+        evidence.insert(u"atProxy", true);
+    return evidence;
+}
+
 void Trial::compareActivities()
 {
     const Figures ownPast = m_logged ? Figures::fromJson(m_before.value(u"logged")) : before(m_sides.changed);
     const Figures theirPast = before(m_sides.unchanged);
     const Figures recent = Figures::fromJson(m_before.value(u"recent"));
+    const QJsonObject collapsed = collapse(ownPast, recent);
     for (int way = 0; way < std::ssize(activityWays()); ++way) {
         const bool isUnproven = activityWays()[std::size_t(way)].isUnproven;
         if (isUnproven && !activityWays()[std::size_t(way)].isPublic)
@@ -189,10 +263,12 @@ void Trial::compareActivities()
                          .level = ofOld.level == Level::Worse ? Level::Shared : Level::TooFew};
             row = std::ranges::max(row, ofOld, {}, &Row::level);
         }
-        if (isUnproven && row.level != Level::Worse) // a sign-on can only be seen to fail
+        if (collapsed[u"way"] == nameOfWay(way) && collapsed[u"activity"] == row.activity->id)
+            row = {.activity = row.activity, .level = Level::Worse, .evidence = collapsed};
+        if (isUnproven && row.level < Level::Checking) // a sign-on can only be seen to fail
             continue;
         const Attempts usual = m_sides.unchanged.isEmpty() || m_logged ? ownPast.attempts.value(way) : old.sum.attempts;
-        if (row.level != Level::Worse && fresh.sum.attempts.count() + usual.count() == 0 &&
+        if (row.level < Level::Checking && fresh.sum.attempts.count() + usual.count() == 0 &&
             !theirPast.attempts.contains(way))
             continue;
         if (m_rows.empty() || m_rows.back().activity != row.activity)
@@ -200,6 +276,7 @@ void Trial::compareActivities()
         Row &whole = m_rows.back();
         whole.fresh += fresh.sum.attempts;
         whole.usual += usual;
+        whole.workedSinceFix += row.workedSinceFix;
         if (std::exchange(whole.level, std::max(whole.level, row.level)) < row.level)
             whole.evidence = row.evidence;
     }
@@ -227,6 +304,8 @@ void Trial::comparePlugins(const ClusterState &state, Figures unchanged)
     Row row{.kind = Row::Kind::Plugins, .fresh = {double(running.size())}, .usual = {double(expected.size())}};
     if (changed.plugins && lost == expected.end())
         row.level = Level::Same;
+    else if (isHeld && m_held.contains(u"checking") && !(changed.plugins && isSettled))
+        row.level = Level::Checking;
     else if (isHeld || changed.plugins)
         row.level = isHeld || isSettled ? Level::Worse : Level::Unclear;
     row.evidence = {{u"worse"_s, u"plugins"_s}, {u"plugin"_s, lost == expected.end() ? QString() : lost->left(190)}};
@@ -244,7 +323,7 @@ void Trial::compareGoroutines(const Figures &unchanged)
         counts[thirdOf(each.at)].push_back(each.figures.goroutines);
     const double usual = unchanged.goroutines > 0 ? unchanged.goroutines : before({}).goroutines;
     m_rows.push_back({.kind = Row::Kind::Goroutines,
-                      .level = weighGoroutines(counts, usual, age(), isHeld),
+                      .level = weighGoroutines(counts, usual, age(), isHeld, m_held.contains(u"checking")),
                       .fresh = {now},
                       .usual = {usual},
                       .evidence = {{u"worse"_s, u"goroutines"_s}, {u"count"_s, now}, {u"usual"_s, usual}}});
@@ -253,12 +332,17 @@ void Trial::compareGoroutines(const Figures &unchanged)
 QJsonObject Trial::regression() const
 {
     const auto isHeld = [this](const Row &row) {
-        return row.level == Level::Worse &&
+        return row.level >= Level::Checking &&
                (row.activity ? m_held[u"activity"] == row.activity->id : row.evidence[u"worse"] == m_held[u"worse"]);
     };
-    if (std::ranges::any_of(m_rows, isHeld))
-        return m_held;
-    if (m_rows.empty() || m_rows.front().level != Level::Worse)
+    const bool isWorse = !m_rows.empty() && m_rows.front().level == Level::Worse;
+    if (const auto row = std::ranges::find_if(m_rows, isHeld);
+        row != m_rows.end() && (row->level == Level::Worse || !isWorse)) {
+        QJsonObject held = m_held;
+        held.insert(u"checking", isWorse ? QJsonValue(QJsonValue::Undefined) : true);
+        return held;
+    }
+    if (!isWorse)
         return {};
     QJsonObject evidence = m_rows.front().evidence;
     evidence.insert(u"on",

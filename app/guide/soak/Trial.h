@@ -27,6 +27,7 @@ struct Row
     Level level = Level::TooFew;
     Attempts fresh = {}, usual = {}; ///< other kinds have their number in `worked`
     QJsonObject evidence = {};       ///< of `upgrade.held`, if it is worse
+    double workedSinceFix = 0;       ///< Checking
 };
 
 /// Compares the changed nodes with the others and with the time before, during one step.
@@ -36,6 +37,8 @@ public:
     /// `before` is from figuresBefore(). Readings count for as long as `window`.
     Trial(QJsonObject before, Milliseconds window) : m_before(std::move(before)), m_window(window) {}
 
+    /// Before the first observe(): the nodes' requests count from this state on.
+    void countFrom(const ClusterState &state);
     /// `held` is what was found to be worse earlier. It stays so until it is seen to be good.
     void observe(const ClusterState &state, const Sides &sides, const QJsonObject &held);
 
@@ -44,7 +47,7 @@ public:
     bool isByAccessLog() const { return m_logged.has_value(); }
     /// Those that are worse come first.
     const std::vector<Row> &rows() const { return m_rows; }
-    /// Empty if nothing is clearly worse.
+    /// Empty if nothing is clearly worse. Has `checking` while a fix is being proven.
     QJsonObject regression() const;
     /// Whether a little more time should decide.
     bool needsTime() const;
@@ -71,6 +74,8 @@ private:
     Figures before(const QStringList &nodes) const;
     Sample sampleOf(const Readings &readings, int way) const;
     Row weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const;
+    /// Evidence that the changed nodes fail whatever users ask; empty if they do not.
+    QJsonObject collapse(const Figures &ownPast, const Figures &recent) const;
     void compareActivities();
     void comparePlugins(const ClusterState &state, Figures unchanged);
     void compareGoroutines(const Figures &unchanged);
@@ -85,6 +90,7 @@ private:
     std::map<QString, Node> m_nodes;
     Readings m_changed, m_unchanged; ///< the attempts that each round added
     std::optional<Reading> m_logged; ///< the last totals of the access log
+    double m_share = 1;              ///< of its requests that go to the changed nodes; 0: it lacks the successes
     QSet<int> m_crowded;             ///< ways in which several of its clients have failed
     std::vector<Row> m_rows;
 };

@@ -4,12 +4,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 namespace rollcall::soak {
 
 namespace {
 
-Attempts sumOf(const std::vector<Attempts> &readings)
+Attempts sumOf(std::span<const Attempts> readings)
 {
     Attempts sum;
     for (const Attempts &each : readings)
@@ -33,12 +34,18 @@ double medianSeconds(std::vector<Attempts> readings)
     return readings.empty() ? 0 : readings[(readings.size() - 1) / 2].meanSeconds();
 }
 
-/// Without the third of the readings in which most failed, because any server has a bad moment now and then.
-Attempts withoutWorst(const Thirds<Attempts> &thirds, double Attempts::*failures)
+std::vector<Attempts> joined(const Thirds<Attempts> &thirds)
 {
     std::vector<Attempts> readings;
     for (const std::vector<Attempts> &third : thirds)
         readings.insert(readings.end(), third.begin(), third.end());
+    return readings;
+}
+
+/// Without the third of the readings in which most failed, because any server has a bad moment now and then.
+Attempts withoutWorst(const Thirds<Attempts> &thirds, double Attempts::*failures)
+{
+    std::vector<Attempts> readings = joined(thirds);
     std::ranges::sort(readings, {}, [failures](const Attempts &each) { return each.*failures / each.count(); });
     readings.resize(readings.size() * 2 / 3);
     return sumOf(readings);
@@ -59,6 +66,37 @@ Level weighAlone(const Sample &sample)
 double Sample::typicalSeconds() const
 {
     return medianSeconds(readings[sumOf(readings[2]).worked > 0 ? 2 : 1]);
+}
+
+Attempts Sample::sinceFault(double heldShare) const
+{
+    Attempts since;
+    for (const Attempts &each : joined(readings)) {
+        since += each;
+        if (each.failed() >= heldShare / 2 * each.count())
+            since = {};
+    }
+    return since;
+}
+
+std::size_t collapseIn(const std::vector<Attempts> &requests, double share)
+{
+    constexpr double Fewest = 3;
+    const std::span all(requests);
+    if (share < 1) { // the other nodes' successes are among them, so one bad moment could look the same
+        const auto isAsExpected = [limit = std::max(0.15, 0.6 * share)](const Attempts &some) {
+            return some.broken > limit * some.count();
+        };
+        const bool lasts = std::ranges::count_if(all, [](const Attempts &each) { return each.broken > 0; }) > 1;
+        return lasts && sumOf(all).broken >= Fewest && isAsExpected(sumOf(all.subspan(1))) && isAsExpected(all.back())
+                   ? all.size()
+                   : 0;
+    }
+    std::size_t length = 0;
+    while (length < all.size() && 10 * all[all.size() - length - 1].worked <= all[all.size() - length - 1].broken)
+        ++length;
+    // A node that has served since the change gets more benefit of the doubt.
+    return sumOf(all.last(length)).broken >= (length == all.size() ? Fewest : 2 * Fewest) ? length : 0;
 }
 
 Level weighFailures(const Sample &sample, const std::vector<Tally> &usual, double heldShare)
@@ -86,10 +124,18 @@ Level weighFailures(const Sample &sample, const std::vector<Tally> &usual, doubl
     };
 
     const Attempts last = sumOf(sample.readings[2]);
-    if (heldShare > 0) // until enough have worked that it would have shown again
-        return last.worked >= 5 / heldShare && last.failed() < heldShare / 2 * last.count() && !isBad(last)
-                   ? Level::Same
-                   : Level::Worse;
+    if (heldShare > 0) { // until enough have worked that it would have shown again
+        const auto looksGood = [&](const Attempts &some) {
+            return some.failed() < heldShare / 2 * some.count() && !isBad(some);
+        };
+        const auto isProof = [&](const Attempts &some) { return some.worked >= 5 / heldShare && looksGood(some); };
+        const Attempts since = sample.sinceFault(heldShare);
+        const bool hasRecurred = since.count() < all.count();
+        if (isProof(last) || (!hasRecurred && isProof(all)))
+            return Level::Same;
+        const bool isFixed = (sample.isFixed && !hasRecurred) || since.worked >= 3 / heldShare;
+        return isFixed && (since.failed() < 3 || looksGood(since)) ? Level::Checking : Level::Worse;
+    }
     if (pooled.count() < EnoughAttempts)
         return weighAlone(sample);
     // The access log has the other nodes' successes too, so they do not collapse.
@@ -130,8 +176,15 @@ Level weighTime(const Sample &sample, const std::vector<Tally> &usual, const Act
         activity.isTransfer ? std::max(5 * slowest, slowest + 2) : std::max(3 * slowest, slowest + 0.05);
     const auto &[first, middle, last] = sample.readings;
     const double now = sample.typicalSeconds();
-    if (isHeld)
-        return sumOf(last).worked >= 5 && now < 0.7 * limit ? Level::Same : Level::Worse;
+    if (isHeld) {
+        const std::vector<Attempts> all = joined(sample.readings);
+        const bool isQuick = now < 0.7 * limit;
+        if (isQuick && (sumOf(last).worked >= 5 || (sumOf(all).worked >= 5 && medianSeconds(all) < 0.7 * limit)))
+            return Level::Same;
+        return (sample.isFixed && (isQuick || sample.age < Patience)) || (isQuick && sumOf(last).worked >= 3)
+                   ? Level::Checking
+                   : Level::Worse;
+    }
     if (known < EnoughAttempts || sample.sum.attempts.worked < EnoughAttempts)
         return Level::TooFew;
     if (now <= limit)
@@ -141,10 +194,10 @@ Level weighTime(const Sample &sample, const std::vector<Tally> &usual, const Act
     return sample.age >= Patience && lasts ? Level::Worse : Level::Unclear;
 }
 
-Level weighGoroutines(const Thirds<double> &counts, double usual, double age, bool isHeld)
+Level weighGoroutines(const Thirds<double> &counts, double usual, double age, bool isHeld, bool isFixed)
 {
     if (counts[0].empty() || counts[2].empty() || usual <= 0)
-        return isHeld ? Level::Worse : Level::TooFew;
+        return !isHeld ? Level::TooFew : isFixed ? Level::Checking : Level::Worse;
     // Bursts of work come and go, but a leak raises the lowest count.
     const double first = std::ranges::min(counts[0]);
     const double last = std::ranges::min(counts[2]);
@@ -152,7 +205,7 @@ Level weighGoroutines(const Thirds<double> &counts, double usual, double age, bo
     const bool isHigh = last > 1.3 * usual + 50;
     const bool isRising = last - first >= 30 && std::min(last - middle, 2 * (middle - first)) >= 0.3 * (last - first);
     if (isHeld)
-        return isHigh || isRising || age < Patience / 2 ? Level::Worse : Level::Same;
+        return isHigh ? Level::Worse : isRising || age < Patience / 2 ? Level::Checking : Level::Same;
     if (!isRising)
         return Level::Same;
     return isHigh && age >= Patience / 2 && !counts[1].empty() ? Level::Worse : Level::Unclear;

@@ -14,8 +14,9 @@ namespace rollcall::soak {
 enum class Level {
     TooFew,
     Same,
-    Shared,  ///< worse than before, but so are the unchanged nodes
-    Unclear, ///< it looks worse, but may be chance or a cold cache
+    Shared,   ///< worse than before, but so are the unchanged nodes
+    Unclear,  ///< it looks worse, but may be chance or a cold cache
+    Checking, ///< it was worse and seems to be fixed, which is not proven yet
     Worse
 };
 
@@ -41,9 +42,12 @@ struct Sample
     Tally sum = {};
     double age = 0;         ///< seconds since the comparison began
     bool isOfCrowd = false; ///< the access log shows several clients that fail
+    bool isFixed = false;   ///< as a person said, or as it has seemed so far
 
     /// The median of the readings in the last third, or else in the one before.
     double typicalSeconds() const;
+    /// The readings after the last one in which at least half as many failed as when the procedure was held.
+    Attempts sinceFault(double heldShare) const;
 };
 
 // It has to be worse than each of `usual` that has figures.
@@ -52,6 +56,10 @@ struct Sample
 Level weighFailures(const Sample &sample, const std::vector<Tally> &usual, double heldShare);
 Level weighTime(const Sample &sample, const std::vector<Tally> &usual, const Activity &activity, bool isHeld);
 /// The counts are without the goroutines of WebSockets.
-Level weighGoroutines(const Thirds<double> &counts, double usual, double age, bool isHeld);
+Level weighGoroutines(const Thirds<double> &counts, double usual, double age, bool isHeld, bool isFixed);
+
+/// How many of the latest readings show that the changed nodes answer nothing but server errors; 0: they do not.
+/// `requests` has all activities together, and `share` is the part of them that goes to these nodes.
+std::size_t collapseIn(const std::vector<Attempts> &requests, double share);
 
 } // namespace rollcall::soak

@@ -6,6 +6,7 @@
 #include "cluster/Roles.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/Doubts.h"
+#include "health/catalogue/Regression.h"
 #include "health/parts/PartSubject.h"
 #include "health/state/Judgement.h"
 #include "health/wording/Phrases.h"
@@ -204,7 +205,9 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
             activities.push_back(unjudged(stable, type, products.at(type.product)));
     }
     for (const Finding &finding : stable.findings) {
-        const bool isHeldInUse = finding.code == Code::UpgradeHeld &&
+        if (Regression::isOutOfReach(finding, stable.findings))
+            continue;
+        const bool isHeldInUse = finding.code == Code::UpgradeHeld && !finding.evidence.contains(u"checking") &&
                                  std::ranges::count(stable.plannedWork.drains, finding.evidence[u"on"][0].toString(),
                                                     &PlannedWork::Work::node) == 0;
         const Activity *type =

@@ -16,9 +16,10 @@ static QString whatIsWorse(const FindingText &finding)
     const Finding symptom{
         worse == u"time" ? Code::ActivitySlow : Code::ActivityFailing, Severity::Warning, {}, finding.evidence(), {}};
     const QString loss =
-        worse == u"plugins"      ? finding.say({QT_TRANSLATE_NOOP("Wording", "plugin {plugin} does not run")})
-        : worse == u"goroutines" ? finding.say({QT_TRANSLATE_NOOP("Wording", "goroutines keep rising")})
-                                 : activityBrief(FindingText(finding.phrases(), symptom, symptom.targets));
+        worse == u"plugins"         ? finding.say({QT_TRANSLATE_NOOP("Wording", "plugin {plugin} does not run")})
+        : worse == u"goroutines"    ? finding.say({QT_TRANSLATE_NOOP("Wording", "goroutines keep rising")})
+        : finding.has(u"ofAnyKind") ? finding.say({QT_TRANSLATE_NOOP("Wording", "requests fail")})
+                                    : activityBrief(FindingText(finding.phrases(), symptom, symptom.targets));
     return finding.say({finding.has(u"ofOld") ? QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes} since the migration")
                         : finding.has(u"atProxy") ? QT_TRANSLATE_NOOP("Wording", "{loss} since the change on {nodes}")
                                                   : QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")},
@@ -39,7 +40,7 @@ std::vector<TargetId> Regression::nodesOf(const QJsonObject &evidence, const Clu
 bool Regression::explains(const Finding &held, const Finding &other)
 {
     if (held.evidence.contains(u"atProxy") && isOfActivity(other.code))
-        return other.evidence[u"activity"] == held.evidence[u"activity"];
+        return other.evidence[u"activity"] == held.evidence[u"activity"] || held.evidence.contains(u"ofAnyKind");
     if (other.targets.empty() || !std::ranges::includes(held.targets, other.targets))
         return false;
     const QString worse = held.evidence[u"worse"].toString();
@@ -49,6 +50,14 @@ bool Regression::explains(const Finding &held, const Finding &other)
         return hasTrait(other.code, Trait::OfGoroutines) || other.code == Code::GoroutinesWaiting;
     return isOfActivity(other.code) ||
            (worse == u"failures" && (other.code == Code::ErrorsHigh || other.code == Code::ErrorsAbovePeers));
+}
+
+bool Regression::isOutOfReach(const Finding &other, const std::vector<Finding> &all)
+{
+    return other.code != Code::UpgradeHeld && std::ranges::any_of(all, [&other](const Finding &held) {
+               return held.code == Code::UpgradeHeld && held.evidence.contains(u"drained") && !other.targets.empty() &&
+                      std::ranges::includes(held.targets, other.targets) && explains(held, other);
+           });
 }
 
 QString Regression::reason(const Phrases &phrases, const QJsonObject &evidence)
@@ -61,6 +70,9 @@ QString Regression::reason(const Phrases &phrases, const QJsonObject &evidence)
 
 QString Regression::sentence(const FindingText &finding)
 {
+    if (finding.has(u"checking"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the guide is checking the fix on {nodes}")},
+                           {{"nodes", finding.phrases().list(finding.names(u"on"), 3)}});
     return finding.say({finding.has(u"version")
                             ? QT_TRANSLATE_NOOP("Wording", "the upgrade is on hold: {why}")
                             : QT_TRANSLATE_NOOP("Wording", "the configuration change is on hold: {why}")},

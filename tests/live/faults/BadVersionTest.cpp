@@ -64,6 +64,11 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     guide.answer(u"drain"_s);
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->question() != nullptr; }));
     EXPECT_TRUE(watched.demo.nodeStates().front().isDrained);
+    watched.runUntil(std::chrono::seconds(2), [] { return false; });
+    const UserImpact drained = userImpactOf(watched.state(), Wording());
+    EXPECT_EQ(drained.text.toStdString(), "The proxy sends no new requests to node1.");
+    EXPECT_THAT(QJsonDocument(drained.activities).toJson().toStdString(),
+                testing::Not(testing::ContainsRegex("\"(failing|slow)\"")));
     const qint64 drainedAt = watched.clock.utc().toMSecsSinceEpoch();
     watched.runUntil(std::chrono::seconds(flaw == "breaks-uploads" ? 70 : 0), [] { return false; });
     const std::list<IncidentTrack> &tracks = watched.watch().incidents().tracks();
@@ -73,8 +78,21 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     EXPECT_EQ(std::ranges::count(watched.state().findings, Code::ErrorsHigh, &Finding::code), 0);
     guide.answer(u"yes"_s);
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->trial() != nullptr; }));
+    EXPECT_TRUE(watched.runUntil(std::chrono::minutes(4), [&guide] { return guide.rollout()->canSetAside(); }))
+        << "nothing was fixed";
     printed.seek(0);
     EXPECT_EQ(printed.readAll().count("Type drain, rollback"), 2);
+
+    guide.answer(u"drain"_s);
+    EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->question() != nullptr; }));
+    ASSERT_TRUE(watched.demo.mend(QString::fromStdString("new-version-" + flaw)).ok());
+    guide.answer(u"yes"_s);
+    EXPECT_TRUE(watched.runUntil(std::chrono::minutes(8),
+                                 [&guide] { return guide.rollout()->state().current()->id == u"node2.drain"; }));
+    printed.seek(0);
+    const QByteArray text = printed.readAll();
+    EXPECT_EQ(text.count("Type drain, rollback"), 2) << text.toStdString();
+    EXPECT_TRUE(text.contains("! Checking the fix"));
 }
 
 INSTANTIATE_TEST_SUITE_P(Guide, BadVersion,

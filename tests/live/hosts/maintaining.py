@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`maintain` on a plain HTTP service, behind real nginx and HAProxy, on hosts with the real sshd and systemd."""
 import json
+import re
+import shlex
 import shutil
+import signal
 
 from live.hosts.guided import Guide
 from live.hosts.machines import Host, Site
@@ -83,6 +86,34 @@ class Scenes:
         self.assertIn('web2 runs 1.1.0.', guide.text)
         self.assert_unnoticed(guide, '1.1.0')
 
+    def test_the_proxys_header_and_an_unplanned_version_need_one_answer(self):
+        self.open(lambda site: start_nginx(site, location='add_header X-Upstream $upstream_addr always;'))
+        guide = self.maintain('1.1.0')
+        guide.walk()
+        self.assertEqual(re.findall(r'(.{20}).*\[yes.*\]', guide.text), ['  Did you mean to in'])
+        self.assertNotIn('X-Upstream', guide.text)
+        self.assertEqual(set(re.findall(r'Type (\S+) to run these', guide.text)), {'shop'})
+        self.assert_unnoticed(guide, '1.1.0')
+
+    def test_the_command_that_an_interruption_prints_goes_on(self):
+        self.open(start_nginx)
+        gate = 'until [ -e /tmp/go ]; do sleep 0.2; done'
+        guide = Guide(self.site, 'maintain', 'web1', '--command', f'echo waiting; {gate}', '--soak', '1s')
+        guide.walk(r'\] Run your command on web1')
+        guide.see('Type run to')
+        guide.type('run')
+        guide.type('web1')  # as earlier releases asked
+        guide.see(r'\| waiting')
+        guide.process.send_signal(signal.SIGINT)
+        guide.see('web1 is drained.*\n.*a command may still be running')
+        words = shlex.split(guide.see('to go on: rollcall guide (.*)')[1])
+        self.assertEqual((guide.process.wait(), words[0]), (3, str(self.site.file)))
+        self.hosts[0].run('touch /tmp/go')
+        guide = Guide(self.site, *words[1:])
+        guide.see('Finished on')
+        guide.walk()
+        self.assert_unnoticed(guide, '1.0.0')
+
     def test_an_upgrade_with_reboots_behind_haproxy(self):
         self.open(start_haproxy)
         guide = self.maintain('1.1.0', '--to', '1.1.0', '--reboot')
@@ -124,5 +155,8 @@ class Scenes:
         guide.walk('On hold.*')
         self.assertEqual(self.versions(), ['6.6.6', '1.0.0'])
         self.assertEqual(set(self.user.failures()), {500})
+        self.assertIn('Requests fail since the change on web1', guide.text)
         self.go_back(guide)
         self.assertEqual(guide.process.wait(), 2)
+        before, together = map(int, re.findall(r'Failed requests of users, in all: (\d+)', guide.text))
+        self.assertGreaterEqual(together, before)

@@ -7,6 +7,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/SoakWording.h"
+#include "health/activities/ActivityLedger.h"
 
 namespace rollcall::test {
 namespace {
@@ -40,7 +41,18 @@ protected:
         failUploadsIf(isUpgraded);
         start(plan(u"upgrade"_s));
         EXPECT_EQ(walk(),
-                  "app1.soak: Uploads fail on app1: 18 of 18 attempts failed, against 0 of 18 without the change.");
+                  "app1.soak: Uploads fail on app1: 24 of 24 attempts failed, against 0 of 24 without the change.");
+    }
+    /// Drains the held node, says that the cause is fixed, and puts it back.
+    void rejoinWith(const Attempts &uploads)
+    {
+        ASSERT_TRUE(rollout->setAside());
+        cluster.uploads = [uploads](const Server &) { return uploads; };
+        ASSERT_TRUE(reach(u"app1.soak"_s));
+    }
+    std::string advice() const
+    {
+        return soak::adviceOnHold(*rollout).value_or(StepAdvice()).headline.english().toStdString();
     }
     void reopen()
     {
@@ -84,6 +96,89 @@ TEST_F(OnHold, TheNodeIsDrainedAndPutBackByProvenSteps)
     EXPECT_TRUE(run());
 }
 
+TEST_F(OnHold, WhileAFixIsProvenItSaysSoAndOffersNoDrain)
+{
+    holdUpgrade();
+    rejoinWith({});
+    EXPECT_EQ(advice(), "Checking the fix: no attempt has been seen yet.");
+    reopen();
+    // Users who upload this rarely never fill a third of the comparison's time.
+    for (int worked = 1; worked <= 5; ++worked) {
+        cluster.uploads = [](const Server &) { return Attempts(); };
+        for (int i = 0; i < 3; ++i)
+            look();
+        ASSERT_TRUE(isHeld());
+        EXPECT_FALSE(rollout->canSetAside());
+        EXPECT_EQ(soak::tableOf(*rollout->trial(), *rollout->state().plan, Wording().language()).at(1).last(),
+                  u"checking the fix");
+        cluster.uploads = [](const Server &) { return Attempts{.worked = 1, .seconds = 0.05}; };
+        look();
+        if (worked == 2) {
+            EXPECT_EQ(advice(), "Checking the fix: 2 attempts have worked so far.");
+            EXPECT_THAT(verdictOf(*cluster.last).toStdString(), testing::HasSubstr("checking the fix on app1"));
+        }
+    }
+    EXPECT_FALSE(isHeld());
+    EXPECT_TRUE(run());
+}
+
+TEST_F(OnHold, AFixThatDidNotWorkBringsTheDrainBack)
+{
+    holdUpgrade();
+    rejoinWith({.broken = 1});
+    look();
+    EXPECT_TRUE(advice().starts_with("Uploads fail on app1")) << advice();
+    EXPECT_TRUE(rollout->canSetAside());
+}
+
+TEST_F(OnHold, AFixWithoutADrainIsNoticedToo)
+{
+    holdUpgrade();
+    cluster.uploads = [](const Server &) { return Attempts{.worked = 3, .seconds = 0.15}; };
+    look();
+    EXPECT_EQ(advice(), "Checking the fix: 3 attempts have worked so far.");
+    EXPECT_TRUE(run());
+}
+
+/// The number of nodes, and of requests in each interval.
+using HoldByAccessLog = testing::TestWithParam<std::pair<int, double>>;
+
+TEST_P(HoldByAccessLog, ComesWithin30SecondsIfANodeFailsEveryRequest)
+{
+    const int nodes = GetParam().first;
+    const double requests = GetParam().second;
+    const auto heldAfter = [&](const std::vector<double> &failing) {
+        SimulatedCluster cluster(nodes);
+        WayReading way;
+        way.way = &*std::ranges::find(activityWays(), activityNamed(u"read"_s), &ActivityWay::activity);
+        way.total = {.worked = 500, .broken = 1};
+        const auto read = [&](double share) {
+            ClusterState state = *cluster.sweep();
+            way.total += {.worked = requests * (1 - share), .broken = requests * share};
+            auto readings = std::make_shared<ActivityReadings>();
+            readings->log = WitnessReadings{.ways = {way}, .at = state.at};
+            state.activities = readings;
+            return state;
+        };
+        soak::Trial trial(soak::figuresBefore(read(0)), 5min);
+        ClusterState first = read(0);
+        first.at += 1s;
+        trial.observe(first, {{u"app1"_s}}, {});
+        for (std::size_t i = 0; i < failing.size(); ++i) {
+            trial.observe(read(failing[i] / nodes), {{u"app1"_s}}, {});
+            if (!trial.regression().isEmpty())
+                return int(15 * (i + 1));
+        }
+        return 0;
+    };
+    EXPECT_EQ(heldAfter({1, 1, 1}), 30);
+    EXPECT_EQ(heldAfter({1, 0, 0, 0}), 0) << "errors of the downtime, or one bad moment";
+}
+
+INSTANTIATE_TEST_SUITE_P(Guide, HoldByAccessLog,
+                         testing::Values(std::pair(1, 3.0), std::pair(1, 300.0), std::pair(2, 4.0),
+                                         std::pair(3, 48.0)));
+
 TEST_F(OnHold, TheWayBackPutsNoBrokenNodeIntoTheProxy)
 {
     holdUpgrade();
@@ -99,6 +194,22 @@ TEST_F(OnHold, TheWayBackPutsNoBrokenNodeIntoTheProxy)
         EXPECT_FALSE(cluster.nodes[0].isInProxy && isUpgraded(cluster.nodes[0]));
     };
     EXPECT_TRUE(run());
+}
+
+TEST_F(OnHold, TheRollbackDoesNotBlameTheOldVersionForWhatWasLogged)
+{
+    holdUpgrade();
+    cluster.bench.answer(1, u"log"_s, {LogFact{.status = LogFact::Status::Read, .newPatterns = {u"Unable to save"_s}}});
+    look();
+    EXPECT_EQ(newErrorsOf(*rollout).value_or(StepAdvice()).headline.english(), u"Errors logged only by 10.12.0:");
+    const Result<ProcedurePlan> back = planRollback(rollout->state(), *cluster.last);
+    path += u"-back"_s;
+    start(back.value());
+    for (int i = 0; i < 100 && !rollout->state().isOver(); ++i) {
+        turn();
+        EXPECT_FALSE(newErrorsOf(*rollout));
+    }
+    EXPECT_FALSE(isUpgraded(cluster.nodes[0]));
 }
 
 TEST_F(OnHold, TheTimeOnHoldDoesNotCountAsDrained)

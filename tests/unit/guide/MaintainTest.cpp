@@ -5,6 +5,7 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/procedure/Script.h"
 #include "guide/rollout/Rollback.h"
+#include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Hold.h"
 
 #include <gmock/gmock.h>
@@ -208,12 +209,52 @@ TEST_F(Maintain, AVersionThatChangedUnaskedKeepsTheNodeFromItsUsers)
     EXPECT_EQ(stepAfter(6), u"app1.prove");
     EXPECT_EQ(bench.rollout->state().gates.at(u"app1.prove.version"_s).evidence.english(),
               u"app1 runs 10.12.0, but should run 10.11.2.");
+    EXPECT_THAT(
+        stallOf(*bench.rollout, bench.cluster.clock.utc()).value_or(StepAdvice()).details.at(0).english().toStdString(),
+        HasSubstr("Roll back. If you want 10.12.0"));
     EXPECT_EQ(stepIds(planRollback(bench.rollout->state(), *bench.cluster.last).value()),
               "app1.undo-own-work app1.undo-drain verify-back");
     bench.rollout.reset();
     bench.continueFrom(bench.path);
     install(u"10.11.2"_s);
     EXPECT_TRUE(bench.run());
+}
+
+TEST_F(Maintain, AServicesUnplannedVersionIsShownAndAcceptedOnceForAllNodes)
+{
+    Bench site(2);
+    site.file.product = u"generic"_s;
+    QStringList versions{u"4.0.0"_s, u"4.0.0"_s};
+    FakeClock &clock = bench.cluster.clock;
+    const auto sweep = [&] {
+        clock.advance(15s);
+        site.elapsed = std::chrono::duration_cast<Milliseconds>(clock.now().time_since_epoch()) - Milliseconds(1h);
+        for (const int node : {1, 2}) {
+            HealthFact health;
+            health.healthy = true;
+            health.release = versions[node - 1];
+            site.answer(node, u"ping"_s, {health});
+        }
+        return site.state();
+    };
+    EXPECT_EQ(sweep()->targets.front()->version, u"4.0.0"_s);
+    const Preparation made = prepare(*sweep(), {.choices = patching()}, GuideRules::load(u"generic"_s));
+    const auto rollout = Rollout::start(made.steps->value(), *sweep(), bench.path, clock, {}).value();
+    QStringList asked;
+    for (int i = 0; i < 200 && !rollout->state().isOver(); ++i) {
+        rollout->observe(sweep());
+        if (const ProcedureStep *step = rollout->state().current(); step && step->name() == u"own-work")
+            versions[step->nodes.front().right(1).toInt() - 1] = u"5.0.0"_s;
+        else if (!rollout->question())
+            continue;
+        if (const GateStatus *question = rollout->question(); question->gate.kind == GateKind::Version)
+            asked << question->gate.question.english();
+        const QString gate = rollout->question()->gate.id;
+        rollout->observe(sweep());
+        ASSERT_TRUE(rollout->confirm(gate));
+    }
+    EXPECT_EQ(asked, lines("Did you mean to install 5.0.0? A yes counts for all nodes. If not, roll back."));
+    EXPECT_EQ(rollout->state().phase, RolloutPhase::Completed);
 }
 
 TEST_F(Maintain, ASingleNodeIsComparedWithTheOthers)

@@ -15,7 +15,7 @@ namespace {
 class SeededUpgrade
 {
 public:
-    enum class Flaw { None, Uploads, Posts, Leak };
+    enum class Flaw { None, Uploads, Posts, Leak, Everything };
 
     /// `rate`: requests a second on each node.
     SeededUpgrade(unsigned seed, double rate, Flaw flaw) : m_random(seed), m_rate(rate), m_flaw(flaw) {}
@@ -36,6 +36,7 @@ public:
             for (int seconds = 0; seconds <= 120 || trial.needsTime(); seconds += 15) {
                 trial.observe(round(15), sides, {});
                 why = trial.regression();
+                heldAfter = seconds;
                 if (!why.isEmpty())
                     return 3 - int(unchanged.size());
             }
@@ -44,6 +45,7 @@ public:
     }
 
     QJsonObject why;
+    int heldAfter = 0; ///< seconds on that node
 
 private:
     struct Machine
@@ -77,7 +79,9 @@ private:
         const bool hasHiccup = !isPast && between(0, 1) < 0.02;
         for (const Use &use : Uses) {
             const double mean = m_rate * node.load * use.share * seconds * between(0.3, 1.7);
-            const double broken = flaw == Flaw::Uploads && &use == &Uses[3] ? 1 : hasHiccup ? 0.2 : 0.001;
+            const double broken = flaw == Flaw::Everything || (flaw == Flaw::Uploads && &use == &Uses[3]) ? 1
+                                  : hasHiccup                                                             ? 0.2
+                                                                                                          : 0.001;
             const double worked = arrivals(mean * (1 - broken));
             const int drawn = int(std::min(worked, 40.0));
             double time = 0;
@@ -151,6 +155,20 @@ TEST(SeededSoak, MostBadUpgradesAreHeldAtTheFirstNode)
             held += SeededUpgrade(seed, 5, flaw).heldAt() == 1 ? 1 : 0;
         std::cout << "flaw " << int(flaw) << ": " << held << " of 50 held\n";
         EXPECT_GE(held, 40);
+    }
+}
+
+TEST(SeededSoak, ANodeThatFailsEveryRequestIsHeldWithin30Seconds)
+{
+    // At the lowest rate, three requests do not always come in that time.
+    for (const auto &[rate, least] : {std::pair(0.3, 45), {2.0, 50}, {100.0, 50}}) {
+        int held = 0;
+        for (unsigned seed = 0; seed < 50; ++seed) {
+            SeededUpgrade upgrade(seed, rate, SeededUpgrade::Flaw::Everything);
+            held += upgrade.heldAt() == 1 && upgrade.heldAfter <= 30 ? 1 : 0;
+        }
+        std::cout << rate << " a second: " << held << " of 50 held\n";
+        EXPECT_GE(held, least);
     }
 }
 

@@ -5,6 +5,8 @@
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/RepeatGuard.h"
+#include "ui/models/TileContent.h"
+#include "ui/parts/ButtonRole.h"
 #include "ui/parts/Stepper.h"
 #include "ui/widgets/NoticeBar.h"
 
@@ -386,6 +388,34 @@ TEST_F(GuidePageTest, RollingBackLeadsOnceAHeldNodeIsDrained)
     EXPECT_NE(find<QAbstractButton>(u"fixed:"_s + gate(GateKind::Confirmed)), nullptr);
     click(u"guidePrimary"_s);
     EXPECT_EQ(cluster.session().state().plan->procedure, u"rollback"_s);
+}
+
+TEST_F(GuidePageTest, WhileAFixIsCheckedNoButtonLeads)
+{
+    ASSERT_TRUE(cluster.holdAndDrain());
+    cluster.bench.cluster.uploads = [](const auto &) { return Attempts{.worked = 1, .seconds = 0.05}; };
+    ASSERT_TRUE(cluster.runTo(u"app1.soak"_s));
+    cluster.sweep();
+    open();
+    EXPECT_TRUE(shows(u"Checking the fix: 2 attempts have worked so far."_s));
+    EXPECT_FALSE(shows(u"out of the proxy"_s));
+    EXPECT_EQ(find<QAction>(u"drain:"_s), nullptr);
+    EXPECT_EQ(buttonRoleOf(find<QPushButton>(u"guidePrimary"_s)), ButtonRole::Plain);
+}
+
+TEST_F(GuidePageTest, TheBoardShowsADrainedHoldAndLeadsToItsGuide)
+{
+    ASSERT_TRUE(cluster.holdAndDrain());
+    cluster.sweep();
+    const ClusterState &state = *cluster.bench.cluster.last;
+    EXPECT_TRUE(TileContent::make(state, *state.targets.front(), false, state.at).reason.startsWith(u"Drained"));
+    const QList<QPushButton *> buttons = window().findChildren<QPushButton *>();
+    const auto button = std::ranges::find(buttons, u"Open the Guide"_s, &QPushButton::text);
+    ASSERT_NE(button, buttons.end());
+    ASSERT_TRUE((*button)->isVisible());
+    (*button)->click();
+    settle();
+    EXPECT_EQ(window().currentPage()->id(), u"guide"_s);
 }
 
 TEST_F(GuidePageTest, ALinkChoosesAProcedureAndStartsNothing)

@@ -184,6 +184,14 @@ void holds(const MakeStage &make)
     drained.cluster.holdAndDrain();
     drained.show();
     drained.take(u"guide-held-drained"_s);
+    drained.cluster.sweep();
+    drained.window->showPage(u"board"_s);
+    drained.take(u"guide-held-board"_s);
+    drained.cluster.bench.cluster.uploads = [](const auto &) { return Attempts{.worked = 1, .seconds = 0.05}; };
+    drained.cluster.runTo(u"app1.soak"_s);
+    drained.cluster.sweep();
+    drained.show();
+    drained.take(u"guide-held-checking"_s);
 }
 
 void passwords(const MakeStage &make)
