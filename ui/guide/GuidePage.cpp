@@ -203,12 +203,20 @@ void GuidePage::reveal(const Link &link)
 {
     QStringList words = link.search.split(u' '); // as on the command line
     const QString procedure = words.takeFirst();
-    if (session() || !m_cluster.isOpen() ||
-        std::ranges::count(m_draft.procedures(), procedure, &GuideDraft::Choice::id) == 0)
+    if (!m_cluster.isOpen() || ProcedureKind::of(procedure).id.isEmpty())
+        return;
+    m_guide.close(m_cluster); // only one that is over
+    if (session()) {
+        Q_EMIT announced(tr("Another procedure is under way. Finish or abort it first."));
+        return;
+    }
+    refresh();
+    if (std::ranges::count(m_draft.procedures(), procedure, &GuideDraft::Choice::id) == 0)
         return;
     m_draft.setProcedure(procedure);
-    if (link.target.isValid() && std::ranges::count(m_draft.strategies(), u"one"_s, &GuideDraft::Choice::id) > 0)
-        m_draft.setStrategy(u"one"_s);
+    const bool isOfOne =
+        link.target.isValid() && std::ranges::count(m_draft.strategies(), u"one"_s, &GuideDraft::Choice::id) > 0;
+    m_draft.setStrategy(isOfOne ? u"one"_s : QString());
     if (!words.isEmpty() && m_draft.isUpgrade())
         m_draft.setVersion(words.front());
     else if (!words.isEmpty())

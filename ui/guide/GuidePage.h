@@ -38,7 +38,8 @@ public:
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void showCluster(ClusterKey cluster) override;
     void entered() override;
-    /// `search` names a procedure to choose, and `target` its node. Nothing is started.
+    /// `search` names a procedure to choose, and `target` its node. It replaces the report of one that is over. Nothing
+    /// is started.
     void reveal(const Link &link) override;
     void tick() override;
 

@@ -231,7 +231,8 @@ void HistoryPanel::showPresent()
             lines.push_back({.kind = CardLine::Kind::Remedy,
                              .text = tr("Plan the upgrade to %1").arg(each.upgradeTo),
                              .link = {.page = u"guide"_s,
-                                      .search = isSingleServer(*state) ? u"upgrade-with-downtime"_s : u"upgrade"_s}});
+                                      .search = (isSingleServer(*state) ? u"upgrade-with-downtime "_s : u"upgrade "_s) +
+                                                each.upgradeTo}});
     }
     m_coming->setLines(lines);
     m_membership->setLines(m_hasMembership ? membershipOf(*state) : CardLines());

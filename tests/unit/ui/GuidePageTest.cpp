@@ -429,6 +429,28 @@ TEST_F(GuidePageTest, ALinkChoosesAProcedureAndStartsNothing)
     EXPECT_EQ(cluster.guide->of(cluster.key), nullptr);
 }
 
+TEST_F(GuidePageTest, ALinkLeadsPastAProcedureThatIsOverButNotPastOneUnderWay)
+{
+    ASSERT_TRUE(cluster.holdAndDrain());
+    GuidePage &page = open();
+    QString said;
+    const QObject listener;
+    QObject::connect(&page, &Page::announced, &listener, [&said](const QString &text) { said = text; });
+    const Link link{.page = u"guide"_s, .search = u"upgrade 11.7.8"_s};
+    Q_EMIT page.wanted(link);
+    ASSERT_NE(cluster.guide->of(cluster.key), nullptr);
+    EXPECT_TRUE(said.contains(u"under way"));
+
+    ASSERT_TRUE(cluster.session().rollout().abort({}));
+    Q_EMIT page.wanted({.page = u"guide"_s});
+    EXPECT_NE(cluster.guide->of(cluster.key), nullptr) << "a link without a plan leads to the report";
+    Q_EMIT page.wanted(link);
+    settle();
+    EXPECT_EQ(cluster.guide->of(cluster.key), nullptr);
+    EXPECT_EQ(find<QComboBox>(u"guideProcedure"_s)->currentData().toString(), u"upgrade"_s);
+    EXPECT_TRUE(find<QComboBox>(u"guideVersion"_s)->currentText().startsWith(u"11.7.8"));
+}
+
 TEST_F(GuidePageTest, ALinkRestartsOnlyItsNodeAndBringsItsSettings)
 {
     GuidePage &page = open();
