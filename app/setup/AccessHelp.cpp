@@ -13,10 +13,10 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-AccessHelp AccessHelp::of(const QString &product, bool isUnlicensed, const InstallSettings &install)
+AccessHelp AccessHelp::of(const QString &product, bool lacksRoles, const InstallSettings &install)
 {
     QJsonObject access = profileOf(product).access;
-    const QJsonObject instead = isUnlicensed ? access.value(u"unlicensed").toObject() : QJsonObject();
+    const QJsonObject instead = lacksRoles ? access.value(u"withoutRoles").toObject() : QJsonObject();
     for (auto each = instead.begin(); each != instead.end(); ++each)
         access.insert(each.key(), each.value());
     const auto text = [&access](QStringView key) { return tr(qUtf8Printable(access.value(key).toString())); };

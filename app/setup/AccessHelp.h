@@ -21,7 +21,7 @@ struct AccessHelp
     QString metrics;    ///< how to turn them on
     QString notAllowed; ///< what to do about a 404 from its health check; empty: it answers any address
 
-    static AccessHelp of(const QString &product, bool isUnlicensed = false, const InstallSettings &install = {});
+    static AccessHelp of(const QString &product, bool lacksRoles = false, const InstallSettings &install = {});
     /// The commands that let the token's account post in that channel.
     static QString canaryCommands(const TargetSettings &node, const Canary &canary);
     /// The command that creates the read-only role. An empty user or database means the default.

@@ -45,10 +45,11 @@ struct ConnectionTest::Private
     std::vector<DatabaseServer> databases;
     TestStep credential = TestStep::Token;
     QString proxy;
-    bool isUnlicensed = false;
+    bool lacksRoles = false;
     std::unique_ptr<SecretGate> gate;
     std::vector<ProbeSpecPtr> rights; ///< still to be asked
     ProbeSpecPtr hello;
+    ProbeSpecPtr licence; ///< asked only if a right is missing
     QStringList readable;
     QStringList forbidden;
     QStringList unanswered;
@@ -111,6 +112,8 @@ void ConnectionTest::begin()
             d->rights.push_back(probe);
         if (probe->id == u"websocket.hello" && !QHostAddress(d->settings.name).isNull())
             d->hello = probe;
+        if (probe->id == u"license.client")
+            d->licence = probe;
     }
     if (!first) {
         reportMissingSecret();
@@ -146,7 +149,7 @@ void ConnectionTest::begin()
 void ConnectionTest::reached(const HttpResult &result)
 {
     m_report = ConnectionReport::of(d->settings, d->proxy, result);
-    d->isUnlicensed = showsNoLicence(result);
+    d->lacksRoles = licenceIn(result).lacksRoles;
     if (result.tlsFault.reason == TlsReason::ClientCertificateWanted && !d->gate->missing(d->target).empty())
         m_report.lines.pop_back(); // the cause is the key that was held back
     if (m_report.hasFailed() || reportMissingSecret())
@@ -183,6 +186,13 @@ bool ConnectionTest::reportMissingSecret()
 /// One at a time, so that a wrong password counts as one failed login.
 void ConnectionTest::askNextRight()
 {
+    if (d->rights.empty() && d->licence && !d->lacksRoles && !d->forbidden.isEmpty()) {
+        d->run = std::make_unique<ProbeRun>();
+        return d->run->begin(d->means, std::exchange(d->licence, {}), [this](ProbeResult &&result, bool) {
+            d->lacksRoles = licenceIn(std::get<HttpResult>(result)).lacksRoles;
+            askNextRight();
+        });
+    }
     if (d->rights.empty())
         return d->hello ? askHostname() : reportRights();
     const ProbeSpecPtr probe = d->rights.front();
@@ -239,7 +249,7 @@ void ConnectionTest::reportRights()
     if (!d->unanswered.isEmpty())
         m_report.add(TestStep::Rights, tr("No usable answer for: %1").arg(d->unanswered.join(u", ")), Mark::Warning);
     if (!d->forbidden.isEmpty()) {
-        const AccessHelp help = AccessHelp::of(d->settings.product, d->isUnlicensed, d->settings.install);
+        const AccessHelp help = AccessHelp::of(d->settings.product, d->lacksRoles, d->settings.install);
         m_report.fail(TestStep::Rights, tr("Not allowed, and will stay unknown: %1").arg(d->forbidden.join(u", ")),
                       help.grant);
         m_report.command = help.grantCommand;

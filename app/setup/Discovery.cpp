@@ -10,7 +10,6 @@
 #include "setup/AccessHelp.h"
 #include "setup/ClusterMark.h"
 #include "setup/ClusterSaver.h"
-#include "setup/Recognition.h"
 
 #include <QHostAddress>
 #include <QRegularExpression>
@@ -46,7 +45,7 @@ struct Discovery::Entry : FoundServer
     bool isDecided = false; ///< the user has set `isChosen`
     bool isBehindJumpHost = false;
     bool hasListed = false;
-    bool isUnlicensed = false;
+    LicenceMark licence;
     bool listsNobody = false;
     std::vector<Entry *> members;
 
@@ -283,14 +282,22 @@ bool Discovery::useSiteName(Entry &entry, const HttpResult &result)
 
 void Discovery::identify(Entry &entry, const HttpResult &result)
 {
-    entry.isUnlicensed = showsNoLicence(result);
+    entry.licence = licenceIn(result);
     if (!profileOf(entry.node.product).hasClientConfig)
         return explore(entry, result);
-    auto request = std::make_shared<HttpRequest>(requestTo(entry, u"/api/v4/config/client"_s));
-    request->url.setQuery(u"format=old"_s);
-    entry.call = m_means.http.start(request, [this, &entry, ping = result](HttpResult &&config) {
+    const auto ask = [this, &entry](const QString &subject, HttpClient::Finished finished) {
+        auto request = std::make_shared<HttpRequest>(requestTo(entry, u"/api/v4/%1/client"_s.arg(subject)));
+        request->url.setQuery(u"format=old"_s);
+        entry.call = m_means.http.start(request, std::move(finished));
+    };
+    ask(u"config"_s, [this, &entry, ask, ping = result](HttpResult &&config) {
         entry.mark.readClientConfig(config);
-        explore(entry, ping);
+        if (entry.licence.isMissing)
+            return explore(entry, ping);
+        ask(u"license"_s, [this, &entry, ping](HttpResult &&licence) {
+            entry.licence = licenceIn(licence);
+            explore(entry, ping);
+        });
     });
 }
 
@@ -336,15 +343,7 @@ void Discovery::askGossip(Entry &entry)
         entry.hasListed = reply.kind == gossip::Reply::Kind::Members || reply.kind == gossip::Reply::Kind::NeedsKey;
         if (entry.hasListed && entry.mayBeSite) // a load balancer does not pass this port on
             entry.isBalancer = entry.mayBeSite = false;
-        std::vector<PastedNode> members;
-        for (const gossip::Member &member : reply.members) {
-            if (member.state != gossip::MemberState::Left && !member.address.isEmpty())
-                members.push_back({.host = member.address, .gossipPort = member.port});
-        }
-        std::ranges::sort(members, {}, [](const PastedNode &member) {
-            return std::pair(QHostAddress(member.host).toIPv4Address(), member.host);
-        });
-        entry.members = follow(entry, members, Source::Gossip);
+        entry.members = follow(entry, nodesIn(reply), Source::Gossip);
         finish(entry);
     });
 }
@@ -546,16 +545,16 @@ QString Discovery::product() const
     return core.empty() ? u"generic"_s : (own == core.end() ? core.front() : *own)->node.product;
 }
 
-bool Discovery::isUnlicensed() const
+bool Discovery::licenceShows(bool LicenceMark::*what) const
 {
-    return std::ranges::any_of(m_entries, [](const auto &each) { return each->isChosen && each->isUnlicensed; });
+    return std::ranges::any_of(m_entries, [what](const auto &each) { return each->isChosen && each->licence.*what; });
 }
 
 bool Discovery::isWholeSite(const Entry &entry) const
 {
-    return (entry.isUnlicensed || entry.listsNobody) && std::ranges::none_of(m_entries, [&entry](const auto &each) {
-               return each->isChosen && each.get() != &entry;
-           });
+    return (entry.licence.lacksCluster || entry.listsNobody) &&
+           std::ranges::none_of(m_entries,
+                                [&entry](const auto &each) { return each->isChosen && each.get() != &entry; });
 }
 
 ClusterFile Discovery::file() const

@@ -4,6 +4,7 @@
 
 #include "setup/ConnectionTest.h"
 #include "setup/MemberLookup.h"
+#include "setup/Recognition.h"
 
 namespace rollcall {
 
@@ -59,8 +60,8 @@ public:
     bool isLookingUp() const { return m_lookup && !m_lookup->isFinished(); }
 
     QString product() const;
-    /// Whether a chosen server says that it has no licence.
-    bool isUnlicensed() const;
+    /// Whether a chosen server says that of its licence.
+    bool licenceShows(bool LicenceMark::*what) const;
     /// The chosen servers, with a suggested name and without credentials.
     ClusterFile file() const;
 

@@ -3,6 +3,8 @@
 #include "setup/Recognition.h"
 
 #include "cluster/ProductProfile.h"
+#include "gossip/MembershipQuery.h"
+#include "health/state/SiteShape.h"
 #include "products/Product.h"
 
 #include <QHostAddress>
@@ -90,9 +92,13 @@ bool showsBalancer(const HttpResult &answer, bool isProxied)
            (product.isEmpty() && answer.status >= 502 && answer.status <= 504);
 }
 
-bool showsNoLicence(const HttpResult &answer)
+LicenceMark licenceIn(const HttpResult &answer)
 {
-    return answer.header("X-Version-Id").endsWith(".false");
+    if (answer.header("X-Version-Id").endsWith(".false"))
+        return {.isMissing = true, .lacksRoles = true, .lacksCluster = true};
+    const QJsonObject licence = answer.status == 200 ? QJsonDocument::fromJson(answer.body).object() : QJsonObject();
+    return {.lacksRoles = isWithoutRoles(licence[u"SkuShortName"].toString()),
+            .lacksCluster = licence[u"Cluster"] == "false"_L1};
 }
 
 std::vector<PastedNode> nodesBehind(const HttpResult &answer)
@@ -110,6 +116,19 @@ std::vector<PastedNode> nodesBehind(const HttpResult &answer)
         nodes.push_back({.host = QHostAddress(qbswap(match.captured(1).toUInt())).toString(),
                          .port = qbswap(match.captured(2).toUShort())});
     return nodes;
+}
+
+std::vector<PastedNode> nodesIn(const gossip::Reply &reply)
+{
+    std::vector<PastedNode> members;
+    for (const gossip::Member &member : reply.members) {
+        if (member.state != gossip::MemberState::Left && !member.address.isEmpty())
+            members.push_back({.host = member.address, .gossipPort = member.port});
+    }
+    std::ranges::sort(members, {}, [](const PastedNode &member) {
+        return std::pair(QHostAddress(member.host).toIPv4Address(), member.host);
+    });
+    return members;
 }
 
 bool mayFollow(const QString &source, const QString &named)

@@ -25,7 +25,7 @@ using namespace setupParts;
 CredentialForm::CredentialForm(const Theme &theme, Discovery &discovery)
     : m_discovery(discovery),
       m_product(discovery.product()),
-      m_help(AccessHelp::of(m_product, discovery.isUnlicensed())),
+      m_help(AccessHelp::of(m_product, discovery.licenceShows(&LicenceMark::lacksRoles))),
       m_form(newDialogForm(theme)),
       m_once(new QCheckBox(tr("Log &in instead, only to find the nodes"))),
       m_test(button(tr("&Send and Test"), "testCredential")),
@@ -51,7 +51,7 @@ CredentialForm::CredentialForm(const Theme &theme, Discovery &discovery)
     row->addWidget(m_once);
     row->addStretch();
     m_once->setObjectName(u"once"_s);
-    m_once->setVisible(profileOf(m_product).hasMemberList && !discovery.isUnlicensed());
+    m_once->setVisible(profileOf(m_product).hasMemberList && !discovery.licenceShows(&LicenceMark::lacksCluster));
     const QString question = tr("&How Do I Get One?");
     auto *how = new Fold(theme, withoutMnemonic(question));
     how->button()->setShortcut(QKeySequence::mnemonic(question));

@@ -293,7 +293,7 @@ QString SetupDialog::summary(const ClusterFile &file) const
     if (file.nodes.empty())
         return tr("Tick the nodes that you want to watch.");
     const int nodes = static_cast<int>(file.nodes.size());
-    if (nodes == 1 && m_discovery.isUnlicensed())
+    if (nodes == 1 && m_discovery.licenceShows(&LicenceMark::isMissing))
         return tr("One %1 server without a licence.").arg(words::product(file.product));
     QStringList products;
     for (const Node &node : file.nodes)

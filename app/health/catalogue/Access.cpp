@@ -135,7 +135,7 @@ public:
     };
 
     static constexpr StepText adminAdvice[] = {
-        {QT_TR_NOOP("Make the token's account a System Admin. Without a licence, there is no read-only role."),
+        {QT_TR_NOOP("Make the token's account a System Admin. This edition offers no read-only role."),
          "mmctl roles system-admin BOT"},
     };
 

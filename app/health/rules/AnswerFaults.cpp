@@ -75,6 +75,7 @@ struct Gathered
     Milliseconds retryAfter{0};
     bool isRestricted = false;
     bool lacksRoles = false;
+    bool isLicensed = false;
     bool operator==(const Gathered &) const = default;
 };
 
@@ -123,7 +124,7 @@ QJsonObject evidenceOf(const Gathered &gathered)
     else if (!gathered.permissions.empty())
         evidence.insert(u"permissions"_s, toArray(gathered.permissions));
     if (gathered.lacksRoles)
-        evidence.insert(u"licensed"_s, false);
+        evidence.insert(u"licensed"_s, gathered.isLicensed);
     if (!gathered.detail.isEmpty())
         evidence.insert(u"detail"_s, fit(gathered.detail));
     if (!gathered.redirectTo.isEmpty())
@@ -230,7 +231,8 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
         for (auto &[code, gathered] : byCode) {
             gathered.isRestricted = code == Code::AuthForbidden && isRestricted(*target.facts);
             gathered.lacksRoles =
-                code == Code::AuthForbidden && input.file->nodes.size() == 1 && runsUnlicensed(*target.facts);
+                code == Code::AuthForbidden && input.file->nodes.size() == 1 && lacksRoles(*target.facts);
+            gathered.isLicensed = gathered.lacksRoles && !runsUnlicensed(*target.facts);
             auto &[like, evidence] = last[code];
             if (evidence.isEmpty() || like != gathered)
                 evidence = evidenceOf(gathered);

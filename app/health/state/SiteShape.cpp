@@ -18,6 +18,16 @@ bool runsUnlicensed(const TargetFacts &facts)
     return facts.license && !facts.license->value.isLicensed;
 }
 
+bool isWithoutRoles(const QString &sku)
+{
+    return sku == "entry"_L1 || sku == "professional"_L1;
+}
+
+bool lacksRoles(const TargetFacts &facts)
+{
+    return runsUnlicensed(facts) || (facts.license && isWithoutRoles(facts.license->value.sku));
+}
+
 bool isSingleServer(const ClusterState &state)
 {
     const ClusterFile &file = *state.file;

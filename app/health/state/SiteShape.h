@@ -13,6 +13,10 @@ bool isOnlyBehindProxy(const ClusterFile &file);
 
 /// Whether the node says that it has no licence.
 bool runsUnlicensed(const TargetFacts &facts);
+/// Whether a licence of this short name, such as `entry`, comes without the read-only roles.
+bool isWithoutRoles(const QString &sku);
+/// Whether the node has such a licence, or none.
+bool lacksRoles(const TargetFacts &facts);
 /// One server that is known not to be clustered, in a file that does not expect it to be.
 bool isSingleServer(const ClusterState &state);
 /// A single server whose edition has no metrics.

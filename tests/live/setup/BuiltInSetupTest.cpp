@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/DemoCluster.h"
+#include "demo/HttpServer.h"
+#include "demo/ServedNode.h"
 #include "live/setup/SetupFixture.h"
 #include <QTest>
 
@@ -26,6 +28,30 @@ protected:
     std::unique_ptr<DemoCluster> demo;
     ClusterFile served;
 };
+
+TEST_F(BuiltInSetup, EntryBehindAProxyIsOneServerWithoutAViewerRole)
+{
+    demo::HttpServer entry([](const std::shared_ptr<demo::HttpServer::Exchange> &exchange) {
+        const QByteArray path = exchange->question().path();
+        const bool isPublic = path.endsWith("/ping") || path.endsWith("/client");
+        exchange->answer(demo::madeAnswer(
+            isPublic ? "200 OK" : "403 Forbidden", {{"X-Version-Id", "11.7.8.1.abc.true"}, {"Server", "nginx"}},
+            path.contains("license") ? R"({"IsLicensed":"true","SkuShortName":"entry","Cluster":"false"})"
+                                     : R"({"status":"OK"})"));
+    });
+    ASSERT_TRUE(entry.listen(QHostAddress(u"127.0.0.50"_s), 0));
+    open(u"http://127.0.0.50:%1"_s.arg(entry.port()));
+    ASSERT_EQ(found().file().nodes.size(), 1U);
+    press("next");
+    press("how");
+    picture("entry");
+    EXPECT_THAT(text(), HasSubstr("mmctl roles system-admin"));
+    press("how");
+    type("token", "of-a-plain-bot");
+    press("testCredential");
+    EXPECT_THAT(found().at(0).report.command.toStdString(), HasSubstr("mmctl roles system-admin"));
+    EXPECT_THAT(text(), testing::Not(HasSubstr("Viewer")));
+}
 
 TEST_F(BuiltInSetup, OneAddressLeadsToAllNodesAndTheTokenStaysOutOfTheFile)
 {

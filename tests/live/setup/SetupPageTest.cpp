@@ -159,7 +159,7 @@ TEST_F(SetupPageTest, AFreeServerGetsItsCanaryAndAccessLogFromItsPublicAddress)
     EXPECT_FALSE(header->accessibleDescription().contains(u"metrics"));
 
     enter();
-    EXPECT_TRUE(says(row(u"canary"_s), u"only a System Admin's token works"_s));
+    EXPECT_TRUE(says(row(u"canary"_s), u"use a System Admin's token"_s));
     write(contentOf(site.token->name));
     write(row(u"canary"_s), u"team"_s, "sales");
     enter();

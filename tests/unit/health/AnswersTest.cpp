@@ -42,6 +42,22 @@ TEST(Answers, AbsentIsNoFinding)
     EXPECT_EQ(bench.stateOf(1), State::Ok);
 }
 
+TEST(Answers, OnlyEditionsWithTheViewerRoleAreSentToIt)
+{
+    for (const auto &[sku, hasRole] : {std::pair(u"entry"_s, false), {u"enterprise"_s, true}}) {
+        Bench bench(1);
+        bench.pingAll();
+        LicenseFact licence;
+        licence.isLicensed = true;
+        licence.sku = sku;
+        bench.answer(1, u"license.client"_s, {licence});
+        bench.observe(1, u"plugins.statuses"_s, bench.outcome(Outcome::Kind::Forbidden, 403));
+        ASSERT_EQ(bench.findings(), lines("warning auth.forbidden app1"));
+        const QString step = Wording().advice(bench.file, *bench.find(Code::AuthForbidden)).at(0).text;
+        EXPECT_EQ(step.contains(u"Viewer"), hasRole) << qPrintable(step);
+    }
+}
+
 TEST(Answers, OneFindingForAllEndpointsOfANode)
 {
     Bench bench(2);

@@ -40,8 +40,8 @@ public:
         if (!asks)
             return;
         const TargetState &node = parts.state->target(m_node);
-        const AccessHelp help = AccessHelp::of(before().product, runsUnlicensed(node.facts), node.settings.install);
-        if (runsUnlicensed(node.facts))
+        const AccessHelp help = AccessHelp::of(before().product, lacksRoles(node.facts), node.settings.install);
+        if (lacksRoles(node.facts))
             addText(help.purpose);
         if (help.needsUser)
             m_user = addField(tr("User"), u"user"_s, before().login ? before().login->user : QString());
