@@ -104,14 +104,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
 2. Legen Sie dafür einen öffentlichen Kanal an. Geben Sie beide Namen so ein, wie sie in der Adresse des Kanals stehen.</translation>
     </message>
     <message>
-        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
-        <translation>Geben Sie dem Konto die Rolle System Admin. Ohne Lizenz gibt es keine Leserolle; schützen Sie sein Token daher wie ein Administratorpasswort.</translation>
-    </message>
-    <message>
-        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
-        <translation>Zustandsprüfungen brauchen kein Token. Mit einem liest Rollcall auch Einstellungen, Plugins und Log. Dieser Server hat keine Lizenz, daher funktioniert nur das Token eines System Admin.</translation>
-    </message>
-    <message>
         <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
         <translation>Ergänzen Sie in deployment.toml einen Eintrag [[synapse_handlers]] mit einem Namen und der Klasse org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Starten Sie den Server mit -DenablePrometheusApi=true neu. Öffnen Sie dann Port 9201 für diesen Rechner.</translation>
     </message>
@@ -126,6 +118,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>Schalten Sie sie unter System Console &gt; Environment &gt; Performance Monitoring ein. Dafür ist eine Entry- oder Enterprise-Lizenz nötig. Öffnen Sie dann ihren Port auf jedem Knoten, aber nur für diesen Rechner, denn er verlangt keine Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. This edition offers no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>Geben Sie dem Konto die Rolle System Admin. Diese Edition bietet keine Leserolle; schützen Sie sein Token daher wie ein Administratorpasswort.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server&apos;s edition offers no read-only role, so use a System Admin&apos;s token.</source>
+        <translation>Zustandsprüfungen brauchen kein Token. Mit einem liest Rollcall auch Einstellungen, Plugins und Log. Die Edition dieses Servers bietet keine Leserolle; verwenden Sie daher das Token eines System Admin.</translation>
     </message>
 </context>
 <context>
@@ -16563,10 +16563,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>„{activity}“ funktioniert möglicherweise nicht: Die üblichen Anfragen bleiben aus</translation>
     </message>
     <message>
-        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
-        <translation>Machen Sie das Konto des Tokens zum System Admin. Ohne Lizenz gibt es keine Leserolle.</translation>
-    </message>
-    <message>
         <source>{loss} since the change on {nodes}</source>
         <translation>{loss} (seit der Änderung auf {nodes})</translation>
     </message>
@@ -17165,10 +17161,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>Der Probelauf zählt nicht: Seine Sicherung hat das Schema {tried}, diese Datenbank aber {own}. Erproben Sie eine neue Sicherung.</translation>
-    </message>
-    <message>
-        <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation>Der Probelauf zählt nicht: Kein Knoten nennt seine Migrationen, daher lässt sich das Schema der Sicherung nicht vergleichen. Dazu ist ein Token nötig, das die System Console lesen darf.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
@@ -18702,6 +18694,22 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>the guide is checking the fix on {nodes}</source>
         <translation>die Anleitung prüft die Korrektur auf {nodes}</translation>
+    </message>
+    <message>
+        <source>The trial is not used: the backup&apos;s schema cannot be compared with this database&apos;s. Grant Rollcall&apos;s database role SELECT on db_migrations. With newer servers, a token that may read the System Console is enough.</source>
+        <translation>Der Probelauf zählt nicht: Das Schema der Sicherung lässt sich nicht mit dem dieser Datenbank vergleichen. Geben Sie Rollcalls Datenbankrolle SELECT auf db_migrations. Bei neueren Servern genügt ein Token, das die System Console lesen darf.</translation>
+    </message>
+    <message>
+        <source>The last trial of {to} failed on {date}. Fix the cause, then try it again.</source>
+        <translation>Der letzte Probelauf von {to} ist am {date} fehlgeschlagen. Beheben Sie die Ursache und wiederholen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox, and this computer denies one ({value}). On Ubuntu, AppArmor does that until you load its profile for bubblewrap: {command}</source>
+        <translation>Ein Probelauf läuft nur in einer Sandbox, und dieser Rechner verweigert sie ({value}). Unter Ubuntu tut das AppArmor, bis Sie sein Profil für bubblewrap laden: {command}</translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
+        <translation>Machen Sie das Konto des Tokens zum System Admin. Diese Edition bietet keine Leserolle.</translation>
     </message>
 </context>
 <context>
@@ -21923,6 +21931,10 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>&amp;Start Anyway…</source>
         <translation>Trotzdem s&amp;tarten…</translation>
+    </message>
+    <message>
+        <source>Another procedure is under way. Finish or abort it first.</source>
+        <translation>Ein anderes Verfahren läuft noch. Schließen Sie es zuerst ab oder beenden Sie es.</translation>
     </message>
 </context>
 <context>

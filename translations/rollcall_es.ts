@@ -104,14 +104,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
 2. Cree un canal público para ella. Introduzca ambos nombres como aparecen en la dirección del canal.</translation>
     </message>
     <message>
-        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
-        <translation>Asigne a la cuenta el rol System Admin. Sin licencia no hay rol de solo lectura, así que proteja su token como una contraseña de administrador.</translation>
-    </message>
-    <message>
-        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
-        <translation>Las comprobaciones de estado no necesitan token. Con uno, Rollcall también lee los ajustes, los plugins y el registro. Este servidor no tiene licencia, así que solo sirve el token de un System Admin.</translation>
-    </message>
-    <message>
         <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
         <translation>En deployment.toml, añada una entrada [[synapse_handlers]] con un nombre y la clase org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Reinicie el servidor con -DenablePrometheusApi=true. Después abra el puerto 9201 a este equipo.</translation>
     </message>
@@ -126,6 +118,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>Actívelas en System Console &gt; Environment &gt; Performance Monitoring. Hace falta una licencia Entry o Enterprise. Después abra su puerto en cada nodo, pero solo a este equipo, porque no pide credenciales.</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. This edition offers no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>Asigne a la cuenta el rol System Admin. Esta edición no ofrece un rol de solo lectura, así que proteja su token como una contraseña de administrador.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server&apos;s edition offers no read-only role, so use a System Admin&apos;s token.</source>
+        <translation>Las comprobaciones de estado no necesitan token. Con uno, Rollcall también lee los ajustes, los plugins y el registro. La edición de este servidor no ofrece un rol de solo lectura, así que use el token de un System Admin.</translation>
     </message>
 </context>
 <context>
@@ -16563,10 +16563,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>puede que «{activity}» no funcione: han cesado las solicitudes habituales</translation>
     </message>
     <message>
-        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
-        <translation>Convierta la cuenta del token en System Admin. Sin licencia no hay rol de solo lectura.</translation>
-    </message>
-    <message>
         <source>{loss} since the change on {nodes}</source>
         <translation>{loss} desde el cambio en {nodes}</translation>
     </message>
@@ -17165,10 +17161,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>La prueba no se usa: su copia de seguridad tiene el esquema {tried}, pero esta base de datos tiene {own}. Pruebe con una nueva.</translation>
-    </message>
-    <message>
-        <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation>La prueba no se usa: ningún nodo enumera sus migraciones, así que no se puede comparar el esquema de la copia de seguridad. Hace falta un token que pueda leer System Console.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
@@ -18702,6 +18694,22 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>the guide is checking the fix on {nodes}</source>
         <translation>la guía está comprobando la corrección en {nodes}</translation>
+    </message>
+    <message>
+        <source>The trial is not used: the backup&apos;s schema cannot be compared with this database&apos;s. Grant Rollcall&apos;s database role SELECT on db_migrations. With newer servers, a token that may read the System Console is enough.</source>
+        <translation>La prueba no se usa: no se puede comparar el esquema de la copia de seguridad con el de esta base de datos. Conceda SELECT sobre db_migrations al rol de Rollcall en la base de datos. Con servidores más recientes basta un token que pueda leer System Console.</translation>
+    </message>
+    <message>
+        <source>The last trial of {to} failed on {date}. Fix the cause, then try it again.</source>
+        <translation>La última prueba de {to} falló el {date}. Corrija la causa y repítala.</translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox, and this computer denies one ({value}). On Ubuntu, AppArmor does that until you load its profile for bubblewrap: {command}</source>
+        <translation>Una prueba solo se ejecuta en un entorno aislado, y este equipo lo deniega ({value}). En Ubuntu, AppArmor lo impide hasta que cargue su perfil para bubblewrap: {command}</translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
+        <translation>Convierta la cuenta del token en System Admin. Esta edición no ofrece un rol de solo lectura.</translation>
     </message>
 </context>
 <context>
@@ -21923,6 +21931,10 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>&amp;Start Anyway…</source>
         <translation>&amp;Iniciar de todos modos…</translation>
+    </message>
+    <message>
+        <source>Another procedure is under way. Finish or abort it first.</source>
+        <translation>Hay otro procedimiento en curso. Termínelo o abórtelo primero.</translation>
     </message>
 </context>
 <context>

@@ -104,14 +104,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
 2. Créez-lui un canal public. Saisissez les deux noms tels qu’ils figurent dans l’adresse du canal.</translation>
     </message>
     <message>
-        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
-        <translation>Attribuez au compte le rôle System Admin. Sans licence, il n’y a pas de rôle en lecture seule ; protégez donc son jeton comme un mot de passe d’administrateur.</translation>
-    </message>
-    <message>
-        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
-        <translation>Les contrôles de santé n’exigent aucun jeton. Avec un jeton, Rollcall lit aussi les paramètres, les plugins et le journal. Ce serveur n’a pas de licence ; seul le jeton d’un System Admin fonctionne.</translation>
-    </message>
-    <message>
         <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
         <translation>Dans deployment.toml, ajoutez une entrée [[synapse_handlers]] avec un nom et la classe org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Redémarrez le serveur avec -DenablePrometheusApi=true. Ouvrez ensuite le port 9201 à cet ordinateur.</translation>
     </message>
@@ -126,6 +118,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>Activez-les dans System Console &gt; Environment &gt; Performance Monitoring. Il faut une licence Entry ou Enterprise. Ouvrez ensuite leur port sur chaque nœud, mais à ce seul ordinateur, car il ne demande aucune authentification.</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. This edition offers no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>Attribuez au compte le rôle System Admin. Cette édition n’offre pas de rôle en lecture seule&#xa0;; protégez donc son jeton comme un mot de passe d’administrateur.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server&apos;s edition offers no read-only role, so use a System Admin&apos;s token.</source>
+        <translation>Les contrôles de santé n’exigent aucun jeton. Avec un jeton, Rollcall lit aussi les paramètres, les plugins et le journal. L’édition de ce serveur n’offre pas de rôle en lecture seule&#xa0;; utilisez donc le jeton d’un System Admin.</translation>
     </message>
 </context>
 <context>
@@ -16563,10 +16563,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>«&#xa0;{activity}&#xa0;» ne fonctionne peut-être pas&#xa0;: les requêtes habituelles ont cessé</translation>
     </message>
     <message>
-        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
-        <translation>Faites du compte du jeton un System Admin. Sans licence, il n’y a pas de rôle en lecture seule.</translation>
-    </message>
-    <message>
         <source>{loss} since the change on {nodes}</source>
         <translation>{loss} depuis le changement sur {nodes}</translation>
     </message>
@@ -17165,10 +17161,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>L’essai n’est pas utilisé&#xa0;: sa sauvegarde a le schéma {tried}, mais cette base a {own}. Essayez une nouvelle sauvegarde.</translation>
-    </message>
-    <message>
-        <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation>L’essai n’est pas utilisé&#xa0;: aucun nœud ne liste ses migrations, le schéma de la sauvegarde ne peut donc pas être comparé. Il faut un jeton autorisé à lire System Console.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
@@ -18702,6 +18694,22 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>the guide is checking the fix on {nodes}</source>
         <translation>le guide vérifie le correctif sur {nodes}</translation>
+    </message>
+    <message>
+        <source>The trial is not used: the backup&apos;s schema cannot be compared with this database&apos;s. Grant Rollcall&apos;s database role SELECT on db_migrations. With newer servers, a token that may read the System Console is enough.</source>
+        <translation>L’essai n’est pas utilisé&#xa0;: le schéma de la sauvegarde ne peut pas être comparé à celui de cette base. Accordez SELECT sur db_migrations au rôle de Rollcall dans la base. Avec un serveur plus récent, un jeton autorisé à lire System Console suffit.</translation>
+    </message>
+    <message>
+        <source>The last trial of {to} failed on {date}. Fix the cause, then try it again.</source>
+        <translation>Le dernier essai de {to} a échoué le {date}. Corrigez la cause, puis refaites l’essai.</translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox, and this computer denies one ({value}). On Ubuntu, AppArmor does that until you load its profile for bubblewrap: {command}</source>
+        <translation>Un essai ne s’exécute que dans un bac à sable, et cet ordinateur le refuse ({value}). Sous Ubuntu, AppArmor le bloque tant que vous n’avez pas chargé son profil pour bubblewrap&#xa0;: {command}</translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
+        <translation>Faites du compte du jeton un System Admin. Cette édition n’offre pas de rôle en lecture seule.</translation>
     </message>
 </context>
 <context>
@@ -21923,6 +21931,10 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>&amp;Start Anyway…</source>
         <translation>&amp;Démarrer quand même…</translation>
+    </message>
+    <message>
+        <source>Another procedure is under way. Finish or abort it first.</source>
+        <translation>Une autre procédure est en cours. Terminez-la ou abandonnez-la d’abord.</translation>
     </message>
 </context>
 <context>

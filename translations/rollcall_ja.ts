@@ -104,14 +104,6 @@ Or, after step 1 and mmctl auth login:</source>
 2. 公開チャンネルを作成します。両方の名前をチャンネルのアドレスのとおりに入力します。</translation>
     </message>
     <message>
-        <source>Give the account the role System Admin. Without a licence there is no read-only role, so guard its token like an administrator&apos;s password.</source>
-        <translation>アカウントにSystem Adminロールを付与します。ライセンスがないと読み取り専用ロールは使えないため、トークンは管理者のパスワードと同様に保護してください。</translation>
-    </message>
-    <message>
-        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server has no licence, so only a System Admin&apos;s token works.</source>
-        <translation>ヘルスチェックにトークンは不要です。トークンがあれば、Rollcallは設定、プラグイン、ログも読み取ります。このサーバーにはライセンスがないため、System Adminのトークンのみ使えます。</translation>
-    </message>
-    <message>
         <source>In deployment.toml, add a [[synapse_handlers]] entry with a name and the class org.wso2.micro.integrator.observability.metric.handler.MetricHandler. Restart the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
         <translation>deployment.toml に、名前とクラス org.wso2.micro.integrator.observability.metric.handler.MetricHandler を指定した [[synapse_handlers]] を追加します。-DenablePrometheusApi=true を付けてサーバーを再起動し、このコンピューターにポート 9201 を開放してください。</translation>
     </message>
@@ -126,6 +118,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Entry or Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
         <translation>System Console &gt; Environment &gt; Performance Monitoring で有効にしてください。Entry または Enterprise ライセンスが必要です。次に各ノードでポートを開放します。認証がないため、このコンピューターだけに許可してください。</translation>
+    </message>
+    <message>
+        <source>Give the account the role System Admin. This edition offers no read-only role, so guard its token like an administrator&apos;s password.</source>
+        <translation>アカウントにSystem Adminロールを付与します。このエディションには読み取り専用ロールがないため、トークンは管理者のパスワードと同様に保護してください。</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also reads the settings, plugins and log. This server&apos;s edition offers no read-only role, so use a System Admin&apos;s token.</source>
+        <translation>ヘルスチェックにトークンは不要です。トークンがあれば、Rollcallは設定、プラグイン、ログも読み取ります。このサーバーのエディションには読み取り専用ロールがないため、System Adminのトークンを使ってください。</translation>
     </message>
 </context>
 <context>
@@ -16354,10 +16354,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>「{activity}」が動作していない可能性があります：通常のリクエストが途絶えています</translation>
     </message>
     <message>
-        <source>Make the token&apos;s account a System Admin. Without a licence, there is no read-only role.</source>
-        <translation>トークンのアカウントをSystem Adminにします。ライセンスがないと読み取り専用ロールは使えません。</translation>
-    </message>
-    <message>
         <source>{loss} since the change on {nodes}</source>
         <translation>{nodes} の変更以降、{loss}</translation>
     </message>
@@ -16956,10 +16952,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>試行結果は使用しません。バックアップのスキーマは {tried} ですが、このデータベースは {own} です。新しいバックアップで試行してください。</translation>
-    </message>
-    <message>
-        <source>The trial is not used: no node lists its migrations, so the backup&apos;s schema cannot be compared. That needs a token that may read the System Console.</source>
-        <translation>試行結果は使用しません。マイグレーションの一覧を返すノードがなく、バックアップのスキーマと比較できません。システムコンソールを読み取れるトークンが必要です。</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
@@ -18480,6 +18472,22 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>the guide is checking the fix on {nodes}</source>
         <translation>ガイドが{nodes}の修正を確認中</translation>
+    </message>
+    <message>
+        <source>The trial is not used: the backup&apos;s schema cannot be compared with this database&apos;s. Grant Rollcall&apos;s database role SELECT on db_migrations. With newer servers, a token that may read the System Console is enough.</source>
+        <translation>試行結果は使用しません。バックアップのスキーマをこのデータベースのスキーマと比較できません。Rollcallのデータベースロールにdb_migrationsのSELECT権限を付与してください。新しいサーバーでは、システムコンソールを読み取れるトークンがあれば十分です。</translation>
+    </message>
+    <message>
+        <source>The last trial of {to} failed on {date}. Fix the cause, then try it again.</source>
+        <translation>{to} の前回の試行は {date} に失敗しました。原因を解消してから、もう一度試行してください。</translation>
+    </message>
+    <message>
+        <source>A trial only runs in a sandbox, and this computer denies one ({value}). On Ubuntu, AppArmor does that until you load its profile for bubblewrap: {command}</source>
+        <translation>試行はサンドボックス内でのみ実行されますが、このコンピューターでは作成が拒否されました（{value}）。Ubuntuでは、bubblewrap用のプロファイルを読み込むまでAppArmorが拒否します: {command}</translation>
+    </message>
+    <message>
+        <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
+        <translation>トークンのアカウントをSystem Adminにします。このエディションには読み取り専用ロールがありません。</translation>
     </message>
 </context>
 <context>
@@ -21686,6 +21694,10 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>&amp;Start Anyway…</source>
         <translation>それでも開始(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Another procedure is under way. Finish or abort it first.</source>
+        <translation>別の手順が進行中です。先に完了するか中止してください。</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "base/ShellQuoting.h"
 #include "base/TypedText.h"
 #include "commands/PrintedPlan.h"
+#include "guide/plan/PlanTrial.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OtherProcedure.h"
@@ -16,6 +17,7 @@
 #include "host/SshAccess.h"
 #include "trust/HostAgreement.h"
 
+#include <QFileInfo>
 #include <QJsonDocument>
 
 namespace rollcall {
@@ -415,6 +417,11 @@ void GuideCommand::finish()
         return fail(request.error());
     request.value().answers = m_answers;
     request.value().trial = m_trial;
+    const QFileInfo source(m_invocation.file);
+    const QString keptTrial =
+        keptTrialPath(journals::usualFolder(), source.isFile() ? source.absoluteFilePath() : state->file->name);
+    if (const Result<TrialResult> last = loadTrialResult(keptTrial))
+        request.value().lastTrial = last.value();
     if (m_wish.to)
         std::ranges::copy_if(pastRollbacksIn(journals::usualFolder()), std::back_inserter(request.value().rollbacks),
                              [&state](const PastRollback &each) { return each.cluster == state->file->name; });
@@ -422,6 +429,10 @@ void GuideCommand::finish()
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
+    if (prepared.plan.trial && !m_invocation.isDemo && !m_rehearsal) {
+        if (const Result<void> kept = keepTrialAt(keptTrial, prepared.plan.trial); !kept)
+            complain(m_terminal.errors, kept.error().message);
+    }
     if (m_wish.kind().isRollingUpgrade() && !m_invocation.isJson && isSingleServer(*state) &&
         !findReason(prepared.plan, PlanReason::Kind::NothingToDo)) {
         const QString cluster =

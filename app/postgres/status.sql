@@ -168,7 +168,9 @@ SELECT json_build_object('lockExpires', coalesce(max(expireat), 0)) FROM db_lock
 
 -- table: db_migrations
 SELECT json_build_object('migration', (
-  SELECT version || ' ' || name FROM db_migrations ORDER BY age(xmin), version DESC LIMIT 1))
+  SELECT version || ' ' || name FROM db_migrations ORDER BY age(xmin), version DESC LIMIT 1),
+  'applied', (SELECT json_agg(version) FROM (SELECT version FROM db_migrations ORDER BY 1 DESC LIMIT 2000) m),
+  'highest', (SELECT name FROM db_migrations ORDER BY version DESC LIMIT 1))
 
 -- table: clusterdiscovery
 SELECT json_build_object('discovery', coalesce(json_agg(d), '[]')) FROM (

@@ -168,6 +168,15 @@ void readTables(const QJsonObject &status, DatabaseFact &fact)
     fact.unvacuumedDays = amountIn(status["posts"_L1][u"days"]);
 }
 
+SchemaFact schemaIn(const QJsonObject &status)
+{
+    std::vector<int> applied;
+    for (const QJsonValue version : status["applied"_L1].toArray())
+        applied.push_back(version.toInt());
+    std::ranges::sort(applied);
+    return {applied.empty() ? QString() : QString::number(applied.back()), applied, status["highest"_L1].toString()};
+}
+
 QJsonArray longStatementsIn(const QJsonObject &status)
 {
     QJsonArray statements;
@@ -217,6 +226,8 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
     std::vector<Fact> facts{fact, health, identity, metrics};
     if (const QJsonValue rows = status["background"_L1]; rows.isArray())
         facts.emplace_back(gitlab::migrationsIn(rows.toArray(), !status["split"_L1].toBool()));
+    if (SchemaFact schema = schemaIn(status); !schema.migrations.empty())
+        facts.emplace_back(std::move(schema));
     if (const QJsonArray statements = longStatementsIn(status); !statements.isEmpty())
         facts.emplace_back(InspectionFact{u"database"_s, {{u"at"_s, fact.now}, {u"statements"_s, statements}}});
     return facts;

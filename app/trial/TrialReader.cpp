@@ -134,8 +134,12 @@ void TrialReader::takeFailure(const QString &word, const QString &line)
 
 Result<TrialResult> TrialReader::result(const QString &errors) const
 {
+    // What bubblewrap says if it gets a namespace without any rights in it, as under Ubuntu's AppArmor.
+    static const QRegularExpression restricted(u"RTM_NEWADDR: Operation not permitted|uid map: Permission denied"_s);
     if (!m_hasStarted)
-        return localTrouble(errors).value_or(Error{u"trial.no_sandbox"_s, plainText(errors.simplified(), 400)});
+        return localTrouble(errors).value_or(
+            Error{errors.contains(restricted) ? u"trial.restricted"_s : u"trial.no_sandbox"_s,
+                  plainText(errors.simplified(), 400)});
     if (m_refusal)
         return *m_refusal;
     if (!m_hasEnded)

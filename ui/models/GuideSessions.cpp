@@ -2,18 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideSessions.h"
 
+#include "guide/plan/PlanTrial.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/PastRollbacks.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "platform/BackgroundTask.h"
-#include "platform/SavedFile.h"
 #include "ui/models/Words.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
-#include <QJsonDocument>
 #include <algorithm>
 
 namespace rollcall {
@@ -195,9 +193,7 @@ std::vector<PastRollback> GuideSessions::rollbacks(ClusterKey cluster) const
 QString GuideSessions::trialPath(ClusterKey cluster) const
 {
     const QString path = isRehearsal(cluster) ? QString() : m_clusters.path(cluster);
-    const QByteArray identity = (path.isEmpty() ? m_clusters.state(cluster)->file->name : path).toUtf8();
-    const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex().left(16);
-    return u"%1/trial-%2.json"_s.arg(m_places.journals, QString::fromLatin1(hash));
+    return keptTrialPath(m_places.journals, path.isEmpty() ? m_clusters.state(cluster)->file->name : path);
 }
 
 const std::optional<TrialResult> &GuideSessions::trial(ClusterKey cluster)
@@ -214,14 +210,7 @@ Result<void> GuideSessions::keepTrial(const QString &path, const std::optional<T
 {
     m_trials[path] = trial;
     announceAll();
-    Result<void> kept;
-    if (trial) {
-        QDir().mkpath(m_places.journals);
-        kept = savePrivateFile(path, QJsonDocument(toJson(*trial)).toJson());
-    } else if (QFile file(path); file.exists() && !file.remove()) {
-        kept = Error{u"file.unwritable"_s, file.errorString()};
-    }
-    return kept ? kept : Error{kept.error().code, u"%1: %2"_s.arg(path, kept.error().message)};
+    return keepTrialAt(path, trial);
 }
 
 QStringList GuideSessions::rehearsal(ClusterKey cluster) const

@@ -165,8 +165,11 @@ private:
                      Tone::Unknown});
             return;
         }
-        m_made.trial = {u"trial"_s, say(QT_TRANSLATE_NOOP("Wording", "Not tried on a copy"))};
-        for (const Kind kind : {Kind::TrialOfOtherRelease, Kind::TrialOfOtherSchema, Kind::TrialUnmatched}) {
+        m_made.trial = {u"trial"_s, say(findReason(plan, Kind::TrialFailedBefore)
+                                            ? QT_TRANSLATE_NOOP("Wording", "Tried on a copy of your database")
+                                            : QT_TRANSLATE_NOOP("Wording", "Not tried on a copy"))};
+        for (const Kind kind :
+             {Kind::TrialOfOtherRelease, Kind::TrialOfOtherSchema, Kind::TrialUnmatched, Kind::TrialFailedBefore}) {
             if (const PlanReason *reason = findReason(plan, kind))
                 m_made.trial.lines.push_back({once(say(*reason)), {reason->values.value(u"found"_s)}, Tone::Warning});
         }

@@ -84,6 +84,8 @@ QString PlanReason::code() const
         return u"plan.blocks_writes"_s;
     case Kind::TrialFailed:
         return u"plan.trial_failed"_s;
+    case Kind::TrialFailedBefore:
+        return u"plan.trial_failed_before"_s;
     case Kind::TrialWarned:
         return u"plan.trial_warned"_s;
     case Kind::TrialOfOtherRelease:

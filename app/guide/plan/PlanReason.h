@@ -59,9 +59,10 @@ struct PlanReason
         TrialWarned,
         TrialOfOtherRelease,
         TrialOfOtherSchema,
-        TrialUnmatched, ///< the cluster's schema cannot be read
-        NotNow,         ///< a critical problem that is not the upgrade's own
-        RolledBack,     ///< the last attempt at this version
+        TrialUnmatched,    ///< the cluster's schema cannot be read
+        TrialFailedBefore, ///< and the plan was not given another
+        NotNow,            ///< a critical problem that is not the upgrade's own
+        RolledBack,        ///< the last attempt at this version
         HalfDone,
         SecretInCommand, ///< the user's own may hold one
     };

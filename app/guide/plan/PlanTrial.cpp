@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanTrial.h"
 
+#include "platform/SavedFile.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QJsonDocument>
 #include <QVersionNumber>
 #include <algorithm>
 
@@ -11,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The newest list of migrations that any node gave; null if there is none.
+/// The newest list of migrations that any node or the database gave; null if there is none.
 const SchemaFact *listedSchemaOf(const ClusterState &state)
 {
     const Known<SchemaFact> *newest = nullptr;
@@ -71,6 +76,36 @@ void weighTrial(Plan &plan, const TrialResult &trial, const ClusterState &state)
         addReason(plan, {TrialFailed, Refusal});
     else if (trial.verdict() == TrialResult::Verdict::Warned)
         addReason(plan, {TrialWarned, Warning});
+}
+
+void recallTrial(Plan &plan, const TrialResult &last, const ClusterState &state)
+{
+    Plan weighed = plan;
+    weighTrial(weighed, last, state);
+    if (findReason(weighed, PlanReason::Kind::TrialFailed))
+        addReason(plan, {PlanReason::Kind::TrialFailedBefore,
+                         PlanReason::Weight::Warning,
+                         {{u"to"_s, last.release},
+                          {u"date"_s, last.at.toLocalTime().date().toString(Qt::ISODate)},
+                          {u"found"_s, last.failure}}});
+}
+
+QString keptTrialPath(const QString &folder, const QString &cluster)
+{
+    const QByteArray hash = QCryptographicHash::hash(cluster.toUtf8(), QCryptographicHash::Sha256).toHex().left(16);
+    return u"%1/trial-%2.json"_s.arg(folder, QString::fromLatin1(hash));
+}
+
+Result<void> keepTrialAt(const QString &path, const std::optional<TrialResult> &trial)
+{
+    Result<void> kept;
+    if (trial) {
+        QDir().mkpath(QFileInfo(path).path());
+        kept = savePrivateFile(path, QJsonDocument(toJson(*trial)).toJson());
+    } else if (QFile file(path); file.exists() && !file.remove()) {
+        kept = Error{u"file.unwritable"_s, file.errorString()};
+    }
+    return kept ? kept : Error{kept.error().code, u"%1: %2"_s.arg(path, kept.error().message)};
 }
 
 const TrialResult *measurementOf(const Plan &plan)

@@ -12,6 +12,14 @@ void learnFromTrial(ClusterFacts &facts, const TrialResult &trial, const Cluster
 /// failure also counts if either schema is unknown.
 void weighTrial(Plan &plan, const TrialResult &trial, const ClusterState &state);
 
+/// Warns if the cluster's last trial failed, and would count for this plan.
+void recallTrial(Plan &plan, const TrialResult &last, const ClusterState &state);
+/// Where the last trial of a cluster is kept, for the window and the commands alike. `cluster`: its file, or else its
+/// name.
+QString keptTrialPath(const QString &folder, const QString &cluster);
+/// Without a trial, it removes the file. The error begins with the path.
+Result<void> keepTrialAt(const QString &path, const std::optional<TrialResult> &trial);
+
 /// The plan's trial if it went through and covers the whole path; otherwise null.
 const TrialResult *measurementOf(const Plan &plan);
 

@@ -166,8 +166,12 @@ const char *sentenceOf(const PlanReason &reason)
             "The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.");
     case Kind::TrialUnmatched:
         return QT_TRANSLATE_NOOP("Wording",
-                                 "The trial is not used: no node lists its migrations, so the backup's schema cannot "
-                                 "be compared. That needs a token that may read the System Console.");
+                                 "The trial is not used: the backup's schema cannot be compared with this database's. "
+                                 "Grant Rollcall's database role SELECT on db_migrations. With newer servers, a token "
+                                 "that may read the System Console is enough.");
+    case Kind::TrialFailedBefore:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "The last trial of {to} failed on {date}. Fix the cause, then try it again.");
     case Kind::NotNow:
         return QT_TRANSLATE_NOOP("Wording",
                                  "{problem} Fix this critical problem first, unless the upgrade is its cure.");

@@ -252,6 +252,8 @@ void addCircumstances(Plan &plan, const ClusterState &state, const GuideRequest 
     if (request.trial) {
         weighTrial(plan, *request.trial, state);
         quoteUnusedTrial(plan, *request.trial, wording);
+    } else if (request.lastTrial) {
+        recallTrial(plan, *request.lastTrial, state);
     }
     warnOfCriticalProblem(plan, state, wording);
     const auto last = std::ranges::find(request.rollbacks, plan.to.toString(), &PastRollback::version);

@@ -37,7 +37,8 @@ struct GuideRequest
     std::shared_ptr<const ClusterFile> file = {};
     bool allowsUnknownMajor = false;
     std::optional<TrialResult> trial = {};
-    std::vector<PastRollback> rollbacks = {}; ///< of this cluster, latest first
+    std::vector<PastRollback> rollbacks = {};  ///< of this cluster, latest first
+    std::optional<TrialResult> lastTrial = {}; ///< of an earlier plan; without `trial`, a failure is recalled
 };
 
 /// Everything that is known before a procedure starts.

@@ -212,6 +212,10 @@ QString trialRefusal(const Error &error, const Wording &wording)
         {u"trial.no_sandbox"_s,
          QT_TRANSLATE_NOOP("Wording", "A trial only runs in a sandbox, and none could be made ({value}). Allow user "
                                       "namespaces for bubblewrap, or use another computer.")},
+        {u"trial.restricted"_s,
+         QT_TRANSLATE_NOOP("Wording",
+                           "A trial only runs in a sandbox, and this computer denies one ({value}). On Ubuntu, "
+                           "AppArmor does that until you load its profile for bubblewrap: {command}")},
         {u"trial.no_postgres"_s,
          QT_TRANSLATE_NOOP(
              "Wording",
@@ -260,11 +264,15 @@ QString trialRefusal(const Error &error, const Wording &wording)
         {u"trial.broken"_s,
          QT_TRANSLATE_NOOP("Wording", "PostgreSQL on this computer could not run the trial: {value}")},
     };
+    static const QString loadProfile =
+        u"sudo apt install apparmor-profiles && "
+        "sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/ && "
+        "sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict"_s;
     const auto text = texts.find(error.code);
     if (text == texts.end())
         return error.message;
     return Phrases(wording.language(), nullptr)
-        .say({text->second}, {{"value", error.message.isEmpty() ? u"?"_s : error.message}});
+        .say({text->second}, {{"value", error.message.isEmpty() ? u"?"_s : error.message}, {"command", loadProfile}});
 }
 
 } // namespace rollcall

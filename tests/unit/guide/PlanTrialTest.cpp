@@ -5,6 +5,7 @@
 #include "guide/plan/PlanPage.h"
 #include "guide/plan/TrialWording.h"
 #include "support/SampleTrial.h"
+#include "trial/TrialReader.h"
 
 #include <gmock/gmock.h>
 
@@ -28,7 +29,11 @@ protected:
             copy->facts.schema = Known<SchemaFact>{schema, {}, {}, true};
             target = copy;
         }
-        made = prepare(state, {.choices = {.procedure = procedure, .to = to}, .trial = trial}, rules);
+        made = prepare(state,
+                       {.choices = {.procedure = procedure, .to = to},
+                        .trial = isGiven ? std::optional(trial) : std::nullopt,
+                        .lastTrial = trial},
+                       rules);
         return planPage(made, outlineOf(made, {}), {}, PlanForm::Brief).toStdString();
     }
 
@@ -37,6 +42,7 @@ protected:
     QString procedure = u"upgrade"_s;
     SchemaFact schema{u"3"_s, {1, 2, 3}, u"newest"_s};
     TrialResult trial = sampleTrial();
+    bool isGiven = true; ///< or only remembered
     Preparation made;
 };
 
@@ -113,6 +119,19 @@ TEST_F(TriedPlans, AFailureBlocksUnlessItIsOfAnotherSchema)
     EXPECT_THAT(page(), testing::ContainsRegex("Refused.*cannot be restored"));
 }
 
+TEST_F(TriedPlans, OnlyAFailureIsRecalledAndOnlyWhileItCounts)
+{
+    isGiven = false;
+    EXPECT_THAT(page(), HasSubstr("Not tried on a copy"));
+    trial = sampleTrial(true);
+    EXPECT_THAT(page(),
+                testing::ContainsRegex("Go, with warnings.*last trial of 11.7.13 failed on 2026-12-0.*not exist"));
+    EXPECT_THAT(page(), Not(HasSubstr("Not tried")));
+    EXPECT_THAT(page(u"10.11.15"_s, u"11.7.12"_s), Not(HasSubstr("failed")));
+    schema = {u"4"_s, {4}, u"other"_s};
+    EXPECT_THAT(page(), Not(HasSubstr("failed")));
+}
+
 TEST_F(TriedPlans, TheBackupsPostgreSqlMustBeNewEnough)
 {
     trial.dumpPostgres = u"13.21"_s;
@@ -122,6 +141,17 @@ TEST_F(TriedPlans, TheBackupsPostgreSqlMustBeNewEnough)
     trial.dumpPostgres = u"13.21"_s;
     schema = {u"4"_s, {4}, u"other"_s};
     EXPECT_THAT(page(), Not(HasSubstr("Refused"))) << "the backup is not of this database as it is";
+}
+
+TEST(TrialRefusal, NamesUbuntusProfileOnlyForTheErrorsThatItMends)
+{
+    const auto said = [](const QString &errors) {
+        return trialRefusal(TrialReader().result(errors).error()).toStdString();
+    };
+    for (const QString &errors : {u"bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted\n"_s,
+                                  u"bwrap: setting up uid map: Permission denied\n"_s})
+        EXPECT_THAT(said(errors), testing::EndsWith("sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict"));
+    EXPECT_THAT(said(u"bwrap: Creating new namespace failed: Operation not permitted"_s), Not(HasSubstr("AppArmor")));
 }
 
 } // namespace
