@@ -121,7 +121,7 @@ struct Application::Private
     Languages languages{settings};
     WatchedClusters clusters{watches};
     SavedSession session{clusters, settings};
-    SshAccess hosts{clock, agreedCommands(agreements)};
+    SshAccess hosts{clock, agreedCommands(agreements), {.isAskedFor = true}};
     GuideSessions guide{clusters, clock, GuideSessions::Places::usual(), administration(), &hosts};
 
     BundleSessions bundles{clusters,

@@ -124,6 +124,7 @@ foreach(subject net host secrets gossip history notify commands guide bundle rep
   rollcall_test(live/${subject} PRECOMPILED rollcall_test_health
                 LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
 endforeach()
+target_link_libraries(live_host PRIVATE rollcall_alerts)
 target_link_libraries(live_history PRIVATE rollcall_test_watch rollcall_alerts)
 target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_models rollcall_test_stored)
 # The guide of the command beside that of the window.

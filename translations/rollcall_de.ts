@@ -197,20 +197,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
 <context>
     <name>AnswerFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
-    </message>
-    <message>
         <source>You have not agreed to that command yet. The board offers to review it.</source>
         <translation>Sie haben diesem Befehl noch nicht zugestimmt. Sie können ihn in der Übersicht prüfen.</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>Die Antwort ist zu groß.</translation>
     </message>
     <message>
         <source>The transfer was cut off.</source>
@@ -4672,6 +4660,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>It answered: %1</source>
         <translation>Die Antwort war: %1</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>Die Antwort ist zu groß.</translation>
     </message>
 </context>
 <context>
@@ -24099,20 +24099,8 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
 <context>
     <name>rollcall::RecorderFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
-    </message>
-    <message>
         <source>Fetching the history from %1: %2 %</source>
         <translation>Der Verlauf wird von %1 geholt: %2 %</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>Die Antwort ist zu groß.</translation>
     </message>
     <message>
         <source>The history on this computer cannot be written.</source>
@@ -24292,14 +24280,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
-    </message>
-    <message>
-        <source>It did not answer in time.</source>
-        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
-    </message>
     <message>
         <source>Its answer cannot be read.</source>
         <translation>Die Antwort ist nicht lesbar.</translation>

@@ -197,20 +197,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
 <context>
     <name>AnswerFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>El grabador no respondió a tiempo.</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>No se puede iniciar ssh en este equipo.</translation>
-    </message>
-    <message>
         <source>You have not agreed to that command yet. The board offers to review it.</source>
         <translation>Aún no ha aceptado ese comando. Puede revisarlo en el panel.</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>La respuesta es demasiado grande.</translation>
     </message>
     <message>
         <source>The transfer was cut off.</source>
@@ -4672,6 +4660,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>It answered: %1</source>
         <translation>Respondió: %1</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>No se puede iniciar ssh en este equipo.</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>El grabador no respondió a tiempo.</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>La respuesta es demasiado grande.</translation>
     </message>
 </context>
 <context>
@@ -24099,20 +24099,8 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
 <context>
     <name>rollcall::RecorderFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>El grabador no respondió a tiempo.</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>No se puede iniciar ssh en este equipo.</translation>
-    </message>
-    <message>
         <source>Fetching the history from %1: %2 %</source>
         <translation>Obteniendo el historial de %1: %2 %</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>La respuesta es demasiado grande.</translation>
     </message>
     <message>
         <source>The history on this computer cannot be written.</source>
@@ -24292,14 +24280,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>No se puede iniciar ssh en este equipo.</translation>
-    </message>
-    <message>
-        <source>It did not answer in time.</source>
-        <translation>El grabador no respondió a tiempo.</translation>
-    </message>
     <message>
         <source>Its answer cannot be read.</source>
         <translation>No se puede leer la respuesta.</translation>

@@ -197,20 +197,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
 <context>
     <name>AnswerFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>L’enregistreur n’a pas répondu à temps.</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
-    </message>
-    <message>
         <source>You have not agreed to that command yet. The board offers to review it.</source>
         <translation>Vous n’avez pas encore accepté cette commande. Le tableau de bord propose de l’examiner.</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>La réponse est trop volumineuse.</translation>
     </message>
     <message>
         <source>The transfer was cut off.</source>
@@ -4672,6 +4660,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>It answered: %1</source>
         <translation>Réponse reçue&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>L’enregistreur n’a pas répondu à temps.</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>La réponse est trop volumineuse.</translation>
     </message>
 </context>
 <context>
@@ -24099,20 +24099,8 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
 <context>
     <name>rollcall::RecorderFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>L’enregistreur n’a pas répondu à temps.</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
-    </message>
-    <message>
         <source>Fetching the history from %1: %2 %</source>
         <translation>Récupération de l’historique depuis %1&#xa0;: %2 %</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>La réponse est trop volumineuse.</translation>
     </message>
     <message>
         <source>The history on this computer cannot be written.</source>
@@ -24292,14 +24280,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
-    </message>
-    <message>
-        <source>It did not answer in time.</source>
-        <translation>L’enregistreur n’a pas répondu à temps.</translation>
-    </message>
     <message>
         <source>Its answer cannot be read.</source>
         <translation>La réponse est illisible.</translation>

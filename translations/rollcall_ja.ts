@@ -197,20 +197,8 @@ Or, after step 1 and mmctl auth login:</source>
 <context>
     <name>AnswerFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>時間内に応答がありませんでした。</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>このコンピューターで ssh を起動できません。</translation>
-    </message>
-    <message>
         <source>You have not agreed to that command yet. The board offers to review it.</source>
         <translation>このコマンドにはまだ同意していません。ボードで確認できます。</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>応答が大きすぎます。</translation>
     </message>
     <message>
         <source>The transfer was cut off.</source>
@@ -4654,6 +4642,18 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>It answered: %1</source>
         <translation>応答: %1</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>このコンピューターで ssh を起動できません。</translation>
+    </message>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>時間内に応答がありませんでした。</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>応答が大きすぎます。</translation>
     </message>
 </context>
 <context>
@@ -23858,20 +23858,8 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
 <context>
     <name>rollcall::RecorderFetch</name>
     <message>
-        <source>It did not answer in time.</source>
-        <translation>時間内に応答がありませんでした。</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>このコンピューターで ssh を起動できません。</translation>
-    </message>
-    <message>
         <source>Fetching the history from %1: %2 %</source>
         <translation>%1 から履歴を取得中: %2 %</translation>
-    </message>
-    <message>
-        <source>Its answer is too large.</source>
-        <translation>応答が大きすぎます。</translation>
     </message>
     <message>
         <source>The history on this computer cannot be written.</source>
@@ -24051,14 +24039,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
-    <message>
-        <source>ssh cannot be started on this computer.</source>
-        <translation>このコンピューターで ssh を起動できません。</translation>
-    </message>
-    <message>
-        <source>It did not answer in time.</source>
-        <translation>時間内に応答がありませんでした。</translation>
-    </message>
     <message>
         <source>Its answer cannot be read.</source>
         <translation>応答を読み取れません。</translation>

@@ -190,8 +190,7 @@ void AuditCommand::fetchFromHosts()
     if (m_fetch || m_isFinished)
         return;
     m_engine->limit().stop();
-    m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_engine->agreements()));
-    m_fetch = std::make_unique<HostFetch>(*m_hosts, *m_engine->watch().state(), m_answers);
+    m_fetch = std::make_unique<HostFetch>(m_engine->watch().hosts(), *m_engine->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this, &AuditCommand::finish);
     m_fetch->start();
 }

@@ -7,7 +7,6 @@
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
-#include "host/SshAccess.h"
 #include "platform/SystemClock.h"
 
 class QSocketNotifier;
@@ -53,7 +52,6 @@ private:
     std::unique_ptr<TrustQuestion> m_question; ///< null if there was nothing to ask
     HostAnswers m_answers;
     SystemClock m_clock;
-    std::unique_ptr<SshAccess> m_hosts;
     std::unique_ptr<HostFetch> m_fetch;
     QSocketNotifier *m_notifier = nullptr; ///< for standard input; null if it is not read
     QString m_inputNode;                   ///< node given for standard input; may be empty

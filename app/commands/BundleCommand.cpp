@@ -16,7 +16,6 @@
 #include "health/wording/Wording.h"
 #include "host/SshAccess.h"
 #include "platform/BackgroundTask.h"
-#include "trust/HostAgreement.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -208,8 +207,7 @@ void BundleCommand::begin()
     means.history = historyOf(m_invocation.file, m_engine->watch().file());
     if (!m_invocation.isDemo)
         means.journals = journals::usualFolder();
-    m_hosts = std::make_unique<SshAccess>(m_engine->clock(), agreedCommands(m_engine->agreements()));
-    means.hosts = m_hosts.get();
+    means.hosts = &m_engine->watch().hosts();
     means.round = &m_round;
     m_job = std::make_unique<CollectJob>(m_engine->watch().bundleSource(), options, means);
     connect(m_job.get(), &BundleJob::changed, this, &BundleCommand::proceed);

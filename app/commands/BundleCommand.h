@@ -7,7 +7,6 @@
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
 #include "history/recording/RecordedRound.h"
-#include "host/HostAccess.h"
 #include "platform/SystemClock.h"
 #include "redaction/RedactionStream.h"
 
@@ -61,9 +60,8 @@ private:
     RecordedRound m_round;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
-    std::unique_ptr<HostAccess> m_hosts;
-    std::unique_ptr<CollectJob> m_job; ///< null while reading a finished bundle
-    bool m_hasProgress = false;        ///< there is a line of progress to be removed
+    std::unique_ptr<CollectJob> m_job;         ///< null while reading a finished bundle
+    bool m_hasProgress = false;                ///< there is a line of progress to be removed
     bool m_isInterrupted = false;
     bool m_isFinished = false;
 };

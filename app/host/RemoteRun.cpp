@@ -4,9 +4,9 @@
 
 #include "base/ChildEnvironment.h"
 #include "host/HostCommand.h"
-#include "net/Ssh.h"
 
 #include <QFile>
+#include <QTimer>
 
 // Q_INIT_RESOURCE does not work inside a namespace.
 static QByteArray hostScript()
@@ -25,6 +25,19 @@ using namespace std::chrono_literals;
 namespace {
 constexpr qint64 ChunkBytes = 65'536;
 constexpr qint64 MostBytes = 256 * ChunkBytes;
+
+SshProcess::Options runOptions(const RemoteCommand &command)
+{
+    SshProcess::Options options{.longestPause = 10s};
+    if (command.login == RemoteCommand::Here) {
+        options.program = u"sh"_s;
+        options.environment = userEnvironment();
+    } else {
+        options.route = {.login = command.login, .jumpHost = command.jumpHost, .isUrgent = true};
+    }
+    options.mostOutput = 4 * ChunkBytes;
+    return options;
+}
 } // namespace
 
 RemoteRun::RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *parent)
@@ -32,98 +45,56 @@ RemoteRun::RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *p
       m_clock(clock),
       m_id(std::move(id)),
       m_command(std::move(command)),
-      m_timer(clock.makeTimer([this] { onTimer(); }))
+      m_ssh(clock, runOptions(m_command)),
+      m_timer(clock.makeTimer([this] { poll(); }))
 {
-    prepareSsh(m_ssh, u"ssh"_s);
-    if (m_command.login == RemoteCommand::Here) {
-        m_ssh.setProgram(u"sh"_s);
-        m_ssh.setProcessEnvironment(userEnvironment());
-    } else {
-        m_ssh.setArguments(remoteShellArguments(m_ssh.program(), m_command.login, m_command.jumpHost));
-    }
-    connect(&m_ssh, &QProcess::readyReadStandardOutput, this, &RemoteRun::read);
-    connect(&m_ssh, &QProcess::readyReadStandardError, this,
-            [this] { m_errors = m_errors.append(m_ssh.readAllStandardError()).right(8192); });
-    connect(&m_ssh, &QProcess::finished, this, &RemoteRun::onDisconnect);
-    connect(
-        &m_ssh, &QProcess::errorOccurred, this,
-        [this](QProcess::ProcessError error) {
-            if (error != QProcess::FailedToStart)
-                return;
-            m_errors = "ssh cannot be started: is it installed?";
-            onDisconnect();
-        },
-        Qt::QueuedConnection);
-}
-
-RemoteRun::~RemoteRun()
-{
-    m_ssh.disconnect(this);
-    m_ssh.kill();
-    m_ssh.close();
+    connect(&m_ssh, &SshProcess::started, this, &RemoteRun::greet);
+    connect(&m_ssh, &SshProcess::received, this, &RemoteRun::read);
+    connect(&m_ssh, &SshProcess::ended, this, &RemoteRun::onDisconnect);
+    connect(&m_ssh, &SshProcess::rested, this, [this] { m_ssh.start(); });
 }
 
 void RemoteRun::start(Milliseconds limit)
 {
     m_unsent = limit;
-    logIn();
+    m_ssh.start(true);
 }
 
 void RemoteRun::follow()
 {
-    logIn();
+    m_ssh.start(true);
 }
 
 void RemoteRun::cancel()
 {
-    m_isCancelling = true;
-    if (m_unsent)
-        m_ssh.kill();
+    if (std::exchange(m_isCancelling, true) || !m_unsent || m_phase == Phase::Finished)
+        return;
+    m_ssh.stop();
+    QTimer::singleShot(0, this, [this] { finish(RunStatus::Cancelled); });
 }
 
 void RemoteRun::release()
 {
-    if (m_phase != Phase::Finished || m_ssh.state() != QProcess::Running) {
-        m_phase = Phase::Finished;
+    if (std::exchange(m_phase, Phase::Finished) != Phase::Finished || !m_ssh.isRunning()) {
+        m_ssh.stop();
         return deleteLater();
     }
-    connect(&m_ssh, &QProcess::finished, this, &QObject::deleteLater);
+    connect(&m_ssh, &SshProcess::ended, this, &QObject::deleteLater);
     m_ssh.write("rm -f output; exit\n");
 }
 
-void RemoteRun::enter(Phase phase, Milliseconds atMost)
+void RemoteRun::greet()
 {
-    m_phase = phase;
-    m_timer->startAt(m_clock.now() + atMost);
-}
-
-void RemoteRun::onTimer()
-{
-    switch (m_phase) {
-    case Phase::Offline:
-        return logIn();
-    case Phase::Waiting:
-        return poll();
-    case Phase::LoggingIn:
-    case Phase::Polling:
-    case Phase::Finished:
-        m_errors = "the host does not answer";
-        return m_ssh.kill();
-    }
-}
-
-void RemoteRun::logIn()
-{
-    m_errors.clear();
-    enter(Phase::LoggingIn, 30s);
-    m_ssh.start();
+    m_phase = Phase::LoggingIn;
     m_ssh.write(hostPreamble().toUtf8() + '\n' + hostScript() + "greet\n");
 }
 
 void RemoteRun::read()
 {
-    while (m_ssh.canReadLine()) {
-        const QByteArrayList words = m_ssh.readLine(2 * ChunkBytes).trimmed().split(' ');
+    QByteArray &text = m_ssh.output();
+    for (qsizetype end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n')) {
+        const QByteArrayList words = text.first(end).trimmed().split(' ');
+        text.remove(0, end + 1);
         if (words.first() != "rollcall-run")
             continue; // a greeting
         if (m_phase == Phase::LoggingIn)
@@ -131,15 +102,11 @@ void RemoteRun::read()
         else if (m_phase == Phase::Polling)
             take(QString::fromLatin1(words.value(1)), QByteArray::fromBase64(words.value(2)));
     }
-    if (m_ssh.bytesAvailable() > 2 * ChunkBytes)
-        m_ssh.kill();
 }
 
 /// Sends the command only after the login, so that a failure before that proves that nothing ran.
 void RemoteRun::attach()
 {
-    if (m_unsent && m_isCancelling)
-        return;
     QStringList words{u"attach"_s, m_id};
     if (const auto limit = std::exchange(m_unsent, std::nullopt))
         words << QString::number(*limit / 1s) << m_command.shell;
@@ -152,14 +119,17 @@ void RemoteRun::poll()
     if (m_isCancelling)
         m_ssh.write("touch cancel\n");
     m_ssh.write(u"poll %1 %2\n"_s.arg(m_offset).arg(m_offset < MostBytes ? ChunkBytes : 0).toLatin1());
-    enter(Phase::Polling, 15s);
+    m_phase = Phase::Polling;
+    m_ssh.setDeadline(15s);
 }
 
 void RemoteRun::take(const QString &state, const QByteArray &bytes)
 {
     const bool hasMore = bytes.size() == ChunkBytes && m_offset < MostBytes;
-    enter(Phase::Waiting, hasMore ? 0ms : 300ms);
-    m_failures = 0;
+    m_phase = Phase::Waiting;
+    m_timer->startAt(m_clock.now() + (hasMore ? 0ms : 300ms));
+    m_ssh.clearDeadline();
+    m_ssh.forgetAttempts();
     if (!std::exchange(m_trouble, {}).isEmpty())
         Q_EMIT troubleChanged();
     if (!bytes.isEmpty() && m_offset < MostBytes) {
@@ -181,28 +151,29 @@ void RemoteRun::take(const QString &state, const QByteArray &bytes)
     finish(isNumber ? RunStatus::Exited : RunStatus::Killed, exitStatus);
 }
 
-void RemoteRun::onDisconnect()
+void RemoteRun::onDisconnect(const SshEnd &end)
 {
     if (m_phase == Phase::Finished)
         return;
-    if (m_unsent && m_isCancelling)
-        return finish(RunStatus::Cancelled);
-    const SshFailure failure = readSshFailure(m_errors);
-    m_trouble = failure.text.isEmpty() ? u"the connection ended"_s : failure.text;
+    m_timer->stop();
+    m_trouble = end.cause == SshEnd::Cause::TimedOut ? u"the host does not answer"_s : end.reason();
+    if (m_trouble.isEmpty())
+        m_trouble = u"the connection ended"_s;
     if (m_unsent) {
-        const bool asks = failure.kind == SshFailure::Kind::KeyRefused &&
-                          (m_errors.contains("password") || m_errors.contains("keyboard-interactive"));
+        const bool asks = readSshFailure(end.errors).kind == SshFailure::Kind::KeyRefused &&
+                          (end.errors.contains("password") || end.errors.contains("keyboard-interactive"));
         Q_EMIT output(m_trouble.toUtf8() + '\n');
         return finish(asks ? RunStatus::NeedsPassword : RunStatus::NotStarted);
     }
-    // Quick refused logins would get this computer banned.
-    enter(Phase::Offline, failure.kind == SshFailure::Kind::KeyRefused ? 150s : std::min(++m_failures, 10) * 1s);
+    m_ssh.rest();
     Q_EMIT troubleChanged();
 }
 
 void RemoteRun::finish(RunStatus status, int exitStatus)
 {
-    enter(Phase::Finished, 15s);
+    m_phase = Phase::Finished;
+    m_timer->stop();
+    m_ssh.setDeadline(15s);
     Q_EMIT finished(status, exitStatus);
 }
 

@@ -2,10 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/Clock.h"
 #include "host/RunStatus.h"
-
-#include <QProcess>
+#include "net/SshProcess.h"
 
 namespace rollcall {
 
@@ -19,7 +17,6 @@ class RemoteRun final : public QObject
 public:
     /// `id`: hexadecimal digits that identify this run on the host.
     RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *parent = nullptr);
-    ~RemoteRun() override;
 
     /// The host enforces `limit`, with or without a connection.
     void start(Milliseconds limit);
@@ -42,29 +39,25 @@ Q_SIGNALS:
     void finished(rollcall::RunStatus status, int exitStatus);
 
 private:
-    enum class Phase { Offline, LoggingIn, Polling, Waiting, Finished };
+    enum class Phase { LoggingIn, Polling, Waiting, Finished };
 
-    void enter(Phase phase, Milliseconds atMost);
-    void onTimer();
-    void logIn();
+    void greet();
     void read();
     void attach();
     void poll();
     void take(const QString &state, const QByteArray &bytes);
-    void onDisconnect();
+    void onDisconnect(const SshEnd &end);
     void finish(RunStatus status, int exitStatus = 0);
 
     Clock &m_clock;
     QString m_id;
     RemoteCommand m_command;
     std::optional<Milliseconds> m_unsent; ///< the time limit, until the command has been sent
-    Phase m_phase = Phase::Offline;
-    QProcess m_ssh;
-    std::unique_ptr<Timer> m_timer;
-    QByteArray m_errors;
+    Phase m_phase = Phase::LoggingIn;
+    SshProcess m_ssh;
+    std::unique_ptr<Timer> m_timer; ///< for the next poll
     QString m_trouble;
     qint64 m_offset = 0;
-    int m_failures = 0; ///< in a row
     bool m_isCancelling = false;
 };
 

@@ -9,8 +9,11 @@
 namespace rollcall {
 
 SshAccess::SshAccess(Clock &clock, IsAgreed isAgreed, Options options)
-    : m_clock(clock), m_isAgreed(std::move(isAgreed)), m_options(std::move(options))
-{}
+    : m_clock(clock), m_isAgreed(std::move(isAgreed)), m_options(std::move(options)), m_logins(SshLogins::of(clock))
+{
+    if (!m_isAgreed)
+        m_isAgreed = [](const HostMachine &, const HostCommand &) { return false; };
+}
 
 SshAccess::SshAccess(Clock &clock, IsAgreed isAgreed) : SshAccess(clock, std::move(isAgreed), Options()) {}
 
@@ -27,40 +30,24 @@ std::unique_ptr<HostCollection> SshAccess::collect(const HostMachine &machine, c
         if (present != commands.end() && !m_isAgreed(machine, *present) && m_isAgreed(machine, former))
             *present = former;
     }
-    return std::make_unique<SshCollection>(*this, machine, std::move(commands));
+    return prepare(machine, std::move(commands));
 }
 
-void SshAccess::enter(SshCollection *collection)
+std::unique_ptr<SshCollection> SshAccess::prepare(const HostMachine &machine, std::vector<HostCommand> commands)
 {
-    m_waiting.push_back(collection);
-    launchWaiting();
+    m_routes.emplace(machine.login, machine.jumpHost);
+    return std::make_unique<SshCollection>(
+        m_clock,
+        SshProcess::Options{.route = {.login = machine.login, .jumpHost = machine.jumpHost, .group = this},
+                            .program = m_options.program,
+                            .extraArguments = m_options.extraArguments},
+        m_options.isAskedFor, m_isAgreed, machine, std::move(commands));
 }
 
-void SshAccess::leave(SshCollection *collection)
+void SshAccess::retryLogins()
 {
-    std::erase(m_waiting, collection);
-    if (std::erase(m_connected, collection) > 0)
-        launchWaiting();
-}
-
-void SshAccess::launchWaiting()
-{
-    const auto isFree = [this](const SshCollection *waiting) {
-        const auto same = std::count_if(m_connected.begin(), m_connected.end(), [waiting](const SshCollection *other) {
-            return other->machine().login == waiting->machine().login;
-        });
-        return same < m_options.mostOfOneMachine && m_connected.size() < static_cast<std::size_t>(m_options.most);
-    };
-    for (auto next = m_waiting.begin(); next != m_waiting.end();) {
-        if (!isFree(*next)) {
-            ++next;
-            continue;
-        }
-        SshCollection *collection = *next;
-        next = m_waiting.erase(next);
-        m_connected.push_back(collection);
-        collection->launch(); // only starts a process, so it does not come back here
-    }
+    for (const auto &[login, jumpHost] : m_routes)
+        m_logins->endPause({.login = login, .jumpHost = jumpHost});
 }
 
 } // namespace rollcall

@@ -6,14 +6,15 @@
 #include "host/HostAccess.h"
 
 #include <functional>
-#include <map>
+#include <set>
 
 namespace rollcall {
 
 class SshCollection;
+class SshLogins;
 
 /// Runs the commands with the system's `ssh`: one connection for each machine, with the user's configuration, keys and
-/// known hosts. ssh never prompts.
+/// known hosts. ssh never prompts. SshLogins limits the connections. Its collections may outlive it.
 class SshAccess final : public HostAccess
 {
 public:
@@ -21,9 +22,7 @@ public:
     {
         QString program = QStringLiteral("ssh");
         QStringList extraArguments = {}; ///< inserted before the host, also of a jump host; for tests (`-F`)
-        Milliseconds loginWithin{30000};
-        int mostOfOneMachine = 2; ///< connections at a time
-        int most = 6;             ///< to all machines: a jump host's sshd turns away many logins at once
+        bool isAskedFor = false;         ///< a person starts each collection; see SshProcess::start()
     };
 
     /// Whether a person agreed to this command on this machine.
@@ -33,19 +32,17 @@ public:
     SshAccess(Clock &clock, IsAgreed isAgreed);
 
     std::unique_ptr<HostCollection> collect(const HostMachine &machine, const QStringList &names = {}) override;
+    /// For SshCollection::runAndStay().
+    std::unique_ptr<SshCollection> prepare(const HostMachine &machine, std::vector<HostCommand> commands);
+    /// Ends the pause of each machine that has refused a login. Only for when a person asks.
+    void retryLogins();
 
 private:
-    friend class SshCollection;
-    /// Launches the collection now, or once another has left.
-    void enter(SshCollection *collection);
-    void leave(SshCollection *collection);
-    void launchWaiting();
-
     Clock &m_clock;
     IsAgreed m_isAgreed;
     Options m_options;
-    std::vector<SshCollection *> m_waiting;
-    std::vector<SshCollection *> m_connected;
+    std::shared_ptr<SshLogins> m_logins;            ///< remembers refusals from one collection to the next
+    std::set<std::pair<QString, QString>> m_routes; ///< the logins so far, with their jump hosts
 };
 
 } // namespace rollcall

@@ -4,7 +4,6 @@
 
 #include "base/PlainText.h"
 #include "cluster/FieldForms.h"
-#include "net/Ssh.h"
 
 #include <QRandomGenerator>
 #include <QRegularExpression>
@@ -19,7 +18,6 @@ namespace {
 constexpr qsizetype MostErrors = 8192;
 constexpr qsizetype LongestReason = 200;
 constexpr int MostConnections = 4;
-constexpr int SshFailed = 255; ///< other exit statuses are the remote shell's
 
 /// The first line with a reason, without the shell's own address in it.
 QString reasonIn(const QByteArray &errors)
@@ -47,30 +45,26 @@ bool isSudoRefusal(const QString &reason)
 
 } // namespace
 
-SshCollection::SshCollection(SshAccess &access, HostMachine machine, std::vector<HostCommand> commands)
-    : m_access(access),
+SshCollection::SshCollection(Clock &clock, SshProcess::Options ssh, bool isAskedFor, SshAccess::IsAgreed isAgreed,
+                             HostMachine machine, std::vector<HostCommand> commands)
+    : m_ssh(clock, std::move(ssh)),
+      m_isAskedFor(isAskedFor),
+      m_isAgreed(std::move(isAgreed)),
       m_machine(std::move(machine)),
-      m_commands(std::move(commands)),
-      m_timer(access.m_clock.makeTimer([this] { timedOut(); }))
-{}
-
-SshCollection::~SshCollection()
+      m_commands(std::move(commands))
 {
-    m_timer.reset();
-    disconnectHost();
-    for (QProcess *process : findChildren<QProcess *>()) {
-        process->disconnect();
-        process->close(); // it was killed, so this returns quickly
-    }
+    connect(&m_ssh, &SshProcess::started, this, &SshCollection::greet);
+    connect(&m_ssh, &SshProcess::received, this, &SshCollection::read);
+    connect(&m_ssh, &SshProcess::ended, this, &SshCollection::processEnded);
 }
 
 void SshCollection::start()
 {
     if (m_state != State::Idle)
         return;
-    m_state = State::Waiting;
+    m_state = State::Starting;
     QTimer::singleShot(0, this, [this] {
-        if (m_state != State::Waiting)
+        if (m_state != State::Starting)
             return;
         if (m_commands.empty())
             finishAll(Status::Ok, {});
@@ -78,10 +72,10 @@ void SshCollection::start()
             finishAll(Status::Missing, u"the cluster file does not allow ssh to this node"_s);
         else if (!skipToAgreed())
             finishAll(Status::Ok, {});
-        else if (m_process)
+        else if (m_ssh.isRunning())
             run(false);
         else
-            m_access.enter(this);
+            logIn();
     });
 }
 
@@ -103,12 +97,6 @@ void SshCollection::cancel()
     });
 }
 
-QStringList SshCollection::arguments() const
-{
-    return remoteShellArguments(m_access.m_options.program, m_machine.login, m_machine.jumpHost,
-                                m_access.m_options.extraArguments);
-}
-
 /// The beginning of a message about the connection.
 QString SshCollection::place() const
 {
@@ -116,39 +104,27 @@ QString SshCollection::place() const
     return u"ssh "_s + m_machine.login + way + u": "_s;
 }
 
-void SshCollection::launch()
+void SshCollection::logIn()
+{
+    m_state = State::LoggingIn;
+    m_ssh.start(m_isAskedFor);
+}
+
+void SshCollection::greet()
 {
     QRandomGenerator *random = QRandomGenerator::system();
     m_mark = QByteArray::number(random->generate64(), 16) + QByteArray::number(random->generate64(), 16);
     m_out = FramedOutput(m_mark);
     m_err = FramedOutput(m_mark);
     beginPart();
-    m_state = State::LoggingIn;
-    m_process = std::make_unique<QProcess>();
-    QProcess *process = m_process.get();
-    prepareSsh(*process, m_access.m_options.program);
-    process->setArguments(arguments());
-    connect(process, &QProcess::readyReadStandardOutput, this, &SshCollection::read);
-    connect(process, &QProcess::readyReadStandardError, this, &SshCollection::read);
-    connect(process, &QProcess::finished, this, &SshCollection::processEnded);
-    connect(
-        process, &QProcess::errorOccurred, this,
-        [this, process](QProcess::ProcessError error) {
-            if (error == QProcess::FailedToStart && process == m_process.get())
-                finishAll(Status::Missing, u"the program %1 cannot be started: is an ssh client installed?"_s.arg(
-                                               m_access.m_options.program));
-        },
-        Qt::QueuedConnection);
-    process->start();
     send(hostPreamble());
-    m_timer->startAt(m_access.m_clock.now() + m_access.m_options.loginWithin);
 }
 
 /// Runs a line. The mark and the status follow on both streams, because ssh does not keep their order.
 void SshCollection::send(const QString &line)
 {
     const QByteArray end = "printf '\\n" + m_mark + " %s\\n' $s";
-    m_process->write(line.toUtf8() + "\ns=$?; " + end + "; " + end + " >&2\n");
+    m_ssh.write(line.toUtf8() + "\ns=$?; " + end + "; " + end + " >&2\n");
 }
 
 void SshCollection::beginPart()
@@ -166,19 +142,19 @@ void SshCollection::run(bool asRoot)
     m_isAsRoot = asRoot;
     beginPart();
     send(u"( "_s + (asRoot ? command.asRoot : command.shell) + u" ) </dev/null"_s);
-    m_timer->startAt(m_access.m_clock.now() + command.timeout);
+    m_ssh.setIdle(false);
+    m_ssh.forgetAttempts();
+    m_ssh.setDeadline(command.timeout);
 }
 
-void SshCollection::read()
+void SshCollection::read(const QByteArray &newErrors)
 {
-    if (!m_process)
-        return;
-    m_err.add(m_process->readAllStandardError());
+    m_err.add(newErrors);
     const FramedOutput::Part errors = m_err.take();
     m_errors += errors.content;
     m_errors = m_errors.right(MostErrors);
     m_hasErrorsEnded = m_hasErrorsEnded || errors.exitStatus;
-    m_out.add(m_process->readAllStandardOutput());
+    m_out.add(std::exchange(m_ssh.output(), {}));
     const FramedOutput::Part output = m_out.take();
     if (!passOn(output.content))
         return;
@@ -237,52 +213,51 @@ void SshCollection::commandEnded()
         finishAll(Status::Ok, {});
 }
 
-void SshCollection::processEnded(int status)
+void SshCollection::processEnded(const SshEnd &ending)
 {
-    read();
-    if (!m_process) // the last command had ended, or sent too much
+    if (m_state != State::LoggingIn && m_state != State::Running) // the next commands log in again
         return;
-    if (m_state == State::Finished || m_state == State::Waiting) // the next commands log in again
-        return disconnectHost();
-    m_errors += m_err.rest();
     if (m_state == State::Running && !passOn(m_out.rest()))
         return;
-    const QString reason = readSshFailure(m_errors).text;
-    if (m_state == State::Running)
-        lost(reason.isEmpty() ? u"the connection ended"_s : u"the connection ended: "_s + reason);
-    else if (status == SshFailed)
-        finishAll(Status::Missing, place() + (reason.isEmpty() ? u"no connection"_s : reason));
-    else
-        finishAll(Status::Missing,
-                  place() + u"the login gives no shell"_s + (reason.isEmpty() ? QString() : u" ("_s + reason + u')'));
+    if (ending.cause == SshEnd::Cause::Displaced && m_bytes == 0) // it only reads, so it can run again
+        return logIn();
+    if (m_state == State::LoggingIn)
+        return finishAll(Status::Missing, loginFailure(ending));
+    if (ending.cause == SshEnd::Cause::TimedOut)
+        return lost(u"no end within %1 s"_s.arg(ending.seconds()));
+    const QString reason =
+        ending.cause == SshEnd::Cause::Exited ? readSshFailure(m_errors + m_err.rest()).text : ending.reason();
+    lost(reason.isEmpty() ? u"the connection ended"_s : u"the connection ended: "_s + reason);
 }
 
-void SshCollection::timedOut()
+QString SshCollection::loginFailure(const SshEnd &ending) const
 {
-    const auto seconds = [](Milliseconds time) { return QString::number(static_cast<double>(time.count()) / 1000); };
-    if (m_state == State::LoggingIn)
-        finishAll(Status::Missing, place() + u"no login within %1 s"_s.arg(seconds(m_access.m_options.loginWithin)));
-    else if (m_state == State::Running && passOn(m_out.rest()))
-        lost(u"no end within %1 s"_s.arg(seconds(m_commands[m_current].timeout)));
+    const QString reason = ending.reason();
+    if (ending.cause == SshEnd::Cause::NotStarted)
+        return ending.reason();
+    if (ending.cause == SshEnd::Cause::TimedOut)
+        return place() + u"no login within %1 s"_s.arg(ending.seconds());
+    if (ending.status == SshEnd::Failed)
+        return place() + (reason.isEmpty() ? u"no connection"_s : reason);
+    return place() + u"the login gives no shell"_s + (reason.isEmpty() ? QString() : u" ("_s + reason + u')');
 }
 
 /// Ends the current command with its connection. The others get a new one.
 void SshCollection::lost(const QString &why)
 {
-    disconnectHost();
+    m_ssh.stop();
     end({.status = m_bytes > 0 ? Status::Partial : Status::Missing, .reason = why});
     if (!skipToAgreed() || ++m_lostConnections >= MostConnections) {
         finishAll(Status::Missing, why);
         return;
     }
-    m_state = State::Waiting;
-    m_access.enter(this);
+    logIn();
 }
 
 /// Ends the next commands that nobody agreed to. Returns whether one is left to run.
 bool SshCollection::skipToAgreed()
 {
-    while (m_current < m_commands.size() && !m_access.m_isAgreed(m_machine, m_commands[m_current]))
+    while (m_current < m_commands.size() && !m_isAgreed(m_machine, m_commands[m_current]))
         end({.reason = u"nobody has agreed yet to run these commands there; see rollcall trust"_s});
     return m_current < m_commands.size();
 }
@@ -297,29 +272,16 @@ void SshCollection::end(const HostOutcome &outcome)
 /// Ends what has not ended yet.
 void SshCollection::finishAll(Status status, const QString &why)
 {
-    m_timer->stop();
-    if (!m_stays || status != Status::Ok)
-        disconnectHost();
+    if (m_stays && status == Status::Ok) {
+        m_ssh.clearDeadline();
+        m_ssh.setIdle(true);
+    } else {
+        m_ssh.stop();
+    }
     while (m_current < m_commands.size())
         end({.status = m_bytes > 0 ? Status::Partial : status, .reason = why});
     m_state = State::Finished;
     Q_EMIT finished();
-}
-
-void SshCollection::disconnectHost()
-{
-    if (m_timer)
-        m_timer->stop();
-    if (m_process) {
-        m_process->disconnect();
-        QProcess *process = m_process.release(); // this may run inside one of its signals
-        process->setParent(this);
-        connect(process, &QProcess::finished, process, &QObject::deleteLater);
-        process->kill();
-        if (process->state() == QProcess::NotRunning)
-            process->deleteLater();
-    }
-    m_access.leave(this);
 }
 
 } // namespace rollcall

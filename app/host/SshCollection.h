@@ -4,8 +4,7 @@
 
 #include "host/FramedOutput.h"
 #include "host/SshAccess.h"
-
-#include <QProcess>
+#include "net/SshProcess.h"
 
 namespace rollcall {
 
@@ -17,45 +16,44 @@ class SshCollection final : public HostCollection
     Q_OBJECT
 
 public:
-    SshCollection(SshAccess &access, HostMachine machine, std::vector<HostCommand> commands);
-    ~SshCollection() override;
+    SshCollection(Clock &clock, SshProcess::Options ssh, bool isAskedFor, SshAccess::IsAgreed isAgreed,
+                  HostMachine machine, std::vector<HostCommand> commands);
 
     const HostMachine &machine() const override { return m_machine; }
     const std::vector<HostCommand> &commands() const override { return m_commands; }
     void start() override;
     void cancel() override;
-    /// Instead of start(), and again after finished(): runs these, and keeps the connection for the next ones.
+    /// Instead of start(), and again after finished(): runs these, and keeps the connection for the next ones
+    /// until another login needs its place.
     void runAndStay(std::vector<HostCommand> commands);
 
 private:
-    friend class SshAccess;
     using Status = HostOutcome::Status;
-    enum class State { Idle, Waiting, LoggingIn, Running, Finished };
+    enum class State { Idle, Starting, LoggingIn, Running, Finished };
 
-    void launch();
-    QStringList arguments() const;
+    void logIn();
+    void greet();
     QString place() const;
     void send(const QString &line);
     void beginPart();
     void run(bool asRoot);
-    void read();
+    void read(const QByteArray &newErrors);
     bool passOn(const QByteArray &content);
     void commandEnded();
-    void processEnded(int status);
-    void timedOut();
+    void processEnded(const SshEnd &ending);
+    QString loginFailure(const SshEnd &ending) const;
     void lost(const QString &why);
     bool skipToAgreed();
     void end(const HostOutcome &outcome);
     void finishAll(Status status, const QString &why);
-    void disconnectHost();
 
-    SshAccess &m_access;
+    SshProcess m_ssh;
+    bool m_isAskedFor;
+    SshAccess::IsAgreed m_isAgreed;
     const HostMachine m_machine;
     std::vector<HostCommand> m_commands;
     bool m_stays = false;
     State m_state = State::Idle;
-    std::unique_ptr<QProcess> m_process;
-    std::unique_ptr<Timer> m_timer; ///< for the login, then for each command
     int m_lostConnections = 0;
     QByteArray m_mark;
     FramedOutput m_out;

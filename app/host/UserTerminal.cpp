@@ -7,6 +7,7 @@
 #include "net/Ssh.h"
 
 #include <QFileInfo>
+#include <QProcess>
 #include <QStandardPaths>
 
 namespace rollcall {

@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/Ssh.h"
 
-#include "base/ChildEnvironment.h"
 #include "cluster/FieldForms.h"
-#include "platform/Process.h"
 
 #include <QFileInfo>
 
@@ -83,16 +81,6 @@ QStringList remoteShellArguments(const QString &program, const QString &login, c
     return all << extra << sshDestination(login) << u"sh"_s;
 }
 
-void prepareSsh(QProcess &process, const QString &program)
-{
-    process.setProgram(program);
-    QProcessEnvironment environment = childEnvironment();
-    // An ssh that it starts for a jump host of the user's configuration does not get our options, and could prompt.
-    environment.insert(u"SSH_ASKPASS_REQUIRE"_s, u"never"_s);
-    process.setProcessEnvironment(environment);
-    tieToThisProcess(process);
-}
-
 SshFailure readSshFailure(const QByteArray &errors)
 {
     using Kind = SshFailure::Kind;
@@ -124,6 +112,28 @@ SshFailure readSshFailure(const QByteArray &errors)
     if (const QString line = lineWith({"Could not resolve hostname", "connect to host", "timed out"}); !line.isEmpty())
         return {Kind::Unreachable, line};
     return {Kind::Other, lines.isEmpty() ? QString() : plainLine(lines.last())};
+}
+
+QString SshEnd::reason() const
+{
+    switch (cause) {
+    case Cause::NotStarted:
+        return u"ssh cannot be started: is an ssh client installed?"_s;
+    case Cause::TimedOut:
+        return u"no answer within %1 s"_s.arg(seconds());
+    case Cause::TooLarge:
+        return u"the answer is too large"_s;
+    case Cause::Displaced:
+        return u"a more urgent login took its place"_s;
+    case Cause::Exited:
+        break;
+    }
+    return readSshFailure(errors).text;
+}
+
+QString SshEnd::seconds() const
+{
+    return QString::number(static_cast<double>(limit.count()) / 1000);
 }
 
 } // namespace rollcall

@@ -3,9 +3,9 @@
 #pragma once
 
 #include <QByteArray>
-#include <QProcess>
 #include <QString>
 #include <QStringList>
+#include <chrono>
 
 namespace rollcall {
 
@@ -24,9 +24,6 @@ QStringList sshDestination(const QString &login);
 /// A line that a POSIX shell splits into exactly these words.
 QString shellLine(const QStringList &words);
 
-/// Sets the program and its minimal environment, and makes it end when this program dies.
-void prepareSsh(QProcess &process, const QString &program);
-
 /// Why ssh ended, from what it printed.
 struct SshFailure
 {
@@ -41,5 +38,28 @@ struct SshFailure
     QString text; ///< English, one plain line of limited length; empty if ssh gave no reason
 };
 SshFailure readSshFailure(const QByteArray &errors);
+
+/// How a run of ssh ended.
+struct SshEnd
+{
+    enum class Cause {
+        Exited,
+        NotStarted, ///< the program could not be run
+        TimedOut,
+        TooLarge,
+        Displaced, ///< another login needed its place; see SshLogins
+    };
+    static constexpr int Failed = 255; ///< the status of ssh's own failures; any other is the remote shell's
+
+    Cause cause = Cause::Exited;
+    int status = Failed;
+    QByteArray errors = {};             ///< the end of its standard error
+    std::chrono::milliseconds limit{0}; ///< with TimedOut
+
+    /// English, one plain line of limited length; empty if ssh exited without giving a reason.
+    QString reason() const;
+    /// `limit` as text.
+    QString seconds() const;
+};
 
 } // namespace rollcall

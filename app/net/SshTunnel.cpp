@@ -4,7 +4,6 @@
 
 #include "cluster/FieldForms.h"
 #include "net/ProxySocket.h"
-#include "net/Ssh.h"
 
 #include <QFile>
 
@@ -17,7 +16,15 @@ namespace {
 
 constexpr auto StartingLook = 50ms;
 constexpr auto ReadyLook = 10s;
-constexpr qsizetype MostSaid = 4096;
+
+QString tunnelFailure(const SshEnd &end)
+{
+    if (end.cause != SshEnd::Cause::TimedOut)
+        return end.reason();
+    const QString late = u"no connection within %1 s"_s.arg(end.seconds());
+    const QString said = readSshFailure(end.errors).text;
+    return said.isEmpty() ? late : u"%1 (%2)"_s.arg(late, said);
+}
 
 } // namespace
 
@@ -26,23 +33,26 @@ SshTunnel::SshTunnel(Clock &clock, QString jumpHost, Options options, QObject *p
       m_clock(clock),
       m_jumpHost(std::move(jumpHost)),
       m_options(std::move(options)),
-      m_timer(clock.makeTimer([this] { tick(); })),
-      m_backOff(m_options.firstBackOff)
-{}
+      m_ssh(clock, {.route = {.login = m_jumpHost, .isUrgent = true},
+                    .program = m_options.program,
+                    .firstDeadline = m_options.readyWithin,
+                    .firstPause = m_options.firstBackOff,
+                    .longestPause = m_options.longestBackOff}),
+      m_timer(clock.makeTimer([this] { tick(); }))
+{
+    connect(&m_ssh, &SshProcess::started, this, [this] {
+        m_ssh.closeInput();
+        m_timer->startAt(m_clock.now() + StartingLook);
+    });
+    connect(&m_ssh, &SshProcess::ended, this, [this](const SshEnd &end) { ended(tunnelFailure(end)); });
+    connect(&m_ssh, &SshProcess::rested, this, [this] { launch(false); });
+}
 
 SshTunnel::SshTunnel(Clock &clock, QString jumpHost, QObject *parent)
     : SshTunnel(clock, std::move(jumpHost), Options(), parent)
 {}
 
-SshTunnel::~SshTunnel()
-{
-    m_timer.reset();
-    endProcess();
-    for (QProcess *process : findChildren<QProcess *>()) {
-        process->disconnect();
-        process->waitForFinished(1000); // it was killed, so this returns quickly
-    }
-}
+SshTunnel::~SshTunnel() = default;
 
 QString SshTunnel::proxyUrl() const
 {
@@ -54,39 +64,35 @@ QString SshTunnel::closedProxyUrl()
     return tunnelUrl("/dev/null"); // always exists, and is never a socket
 }
 
-void SshTunnel::start()
+void SshTunnel::start(bool isAskedFor)
 {
     if (m_state != State::Stopped)
         return;
-    m_backOff = m_options.firstBackOff;
-    launch();
+    m_ssh.forgetAttempts();
+    launch(isAskedFor);
 }
 
 void SshTunnel::stop()
 {
     m_timer->stop();
-    endProcess();
+    m_ssh.stop();
+    m_folder.reset();
     m_failure.clear();
     setState(State::Stopped);
 }
 
 QStringList SshTunnel::arguments() const
 {
-    const std::optional<JumpHost> host = readJumpHost(m_jumpHost);
     QStringList all = {u"-N"_s, u"-T"_s, u"-D"_s, QFile::decodeName(m_folder->socketPath())};
     all += quietSshOptions();
     // The user's own login may hold the ports of forwardings in their configuration. Only our socket matters, and
     // tick() checks that. ClearAllForwardings would remove it too.
     for (const QString &option : {u"ExitOnForwardFailure=no"_s, u"StreamLocalBindMask=0177"_s})
         all << u"-o"_s << option;
-    all += m_options.extraArguments;
-    if (!host->port.isEmpty())
-        all << u"-p"_s << host->port;
-    all << u"--"_s << host->destination;
-    return all;
+    return all + m_options.extraArguments + sshDestination(m_jumpHost);
 }
 
-void SshTunnel::launch()
+void SshTunnel::launch(bool isAskedFor)
 {
     if (!isJumpHost(m_jumpHost)) { // retrying would not help
         m_failure = u"jumpHost is not user@host:port, nor a host of the ssh configuration"_s;
@@ -99,84 +105,37 @@ void SshTunnel::launch()
         return;
     }
     m_folder = std::move(folder).value();
-    m_said.clear();
-    m_launchedAt = m_clock.now();
-    m_process = std::make_unique<QProcess>();
-    QProcess *process = m_process.get();
-    prepareSsh(*process, m_options.program);
-    process->setArguments(arguments());
-    process->setStandardInputFile(QProcess::nullDevice());
-    process->setStandardOutputFile(QProcess::nullDevice());
-    connect(process, &QProcess::readyReadStandardError, this, [this] {
-        m_said += m_process->readAllStandardError();
-        m_said = m_said.right(MostSaid);
-    });
-    connect(process, &QProcess::finished, this, [this] { ended(readSshFailure(m_said).text); });
-    connect(process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-        if (error == QProcess::FailedToStart)
-            ended(u"the program %1 cannot be started: is an ssh client installed?"_s.arg(m_options.program));
-    });
+    m_ssh.setArguments(arguments());
+    m_ssh.start(isAskedFor);
     setState(State::Starting);
-    process->start();
-    if (m_state == State::Starting)
-        m_timer->startAt(m_clock.now() + StartingLook);
 }
 
 void SshTunnel::tick()
 {
-    switch (m_state) {
-    case State::Starting: // ssh listens once it has logged in, and only connecting shows whether it does
-        if (m_folder->isListening()) {
-            m_failure.clear();
-            m_said.clear(); // nothing that ssh has said so far explains a later failure
-            m_backOff = m_options.firstBackOff;
-            m_timer->startAt(m_clock.now() + ReadyLook);
-            setState(State::Ready);
-        } else if (m_clock.now() - m_launchedAt >= m_options.readyWithin) {
-            const QString late = u"no connection within %1 s"_s.arg(m_options.readyWithin.count() / 1000.0);
-            const QString said = readSshFailure(m_said).text;
-            ended(said.isEmpty() ? late : u"%1 (%2)"_s.arg(late, said));
-        } else {
-            m_timer->startAt(m_clock.now() + StartingLook);
-        }
-        break;
-    case State::Ready:
-        if (m_folder->hasSocket())
-            m_timer->startAt(m_clock.now() + ReadyLook);
-        else
-            ended(u"the folder of its socket was removed"_s);
-        break;
-    case State::Failed:
-        launch();
-        break;
-    case State::Stopped:
-        break;
+    if (!m_ssh.isRunning()) // its end is about to be signalled
+        return;
+    if (m_state == State::Ready) {
+        if (!m_folder->hasSocket())
+            return ended(u"the folder of its socket was removed"_s);
+    } else if (m_folder->isListening()) { // ssh listens once it has logged in, and only connecting shows that
+        m_failure.clear();
+        m_ssh.confirmLogin();
+        m_ssh.clearDeadline();
+        m_ssh.forgetAttempts();
+    } else {
+        return m_timer->startAt(m_clock.now() + StartingLook);
     }
+    m_timer->startAt(m_clock.now() + ReadyLook);
+    setState(State::Ready);
 }
 
 void SshTunnel::ended(const QString &why)
 {
-    endProcess();
-    m_failure = u"ssh %1: %2"_s.arg(m_jumpHost, why.isEmpty() ? u"the connection ended"_s : why);
-    m_timer->startAt(m_clock.now() + m_backOff);
-    m_backOff = std::min(m_backOff * 2, m_options.longestBackOff);
-    setState(State::Failed);
-}
-
-void SshTunnel::endProcess()
-{
+    m_timer->stop();
+    m_ssh.rest();
     m_folder.reset();
-    if (!m_process)
-        return;
-    m_process->disconnect();
-    QProcess *process = m_process.release(); // this may run inside one of its signals
-    process->setParent(this);
-    if (process->state() == QProcess::NotRunning) {
-        process->deleteLater();
-        return;
-    }
-    connect(process, &QProcess::finished, process, &QObject::deleteLater);
-    process->kill();
+    m_failure = u"ssh %1: %2"_s.arg(m_jumpHost, why.isEmpty() ? u"the connection ended"_s : why);
+    setState(State::Failed);
 }
 
 void SshTunnel::setState(State state)

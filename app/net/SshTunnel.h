@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/Clock.h"
+#include "net/SshProcess.h"
 #include "platform/SocketFolder.h"
 
 #include <QObject>
-#include <QProcess>
 #include <QStringList>
 #include <memory>
 
@@ -17,9 +16,8 @@ namespace rollcall {
 /// end.
 ///
 /// ssh never prompts (BatchMode): a key with a passphrase must be in the agent, and an unknown host key must be
-/// accepted once by hand. When ssh ends, it is restarted after a delay that grows up to a minute. If a node behind the
-/// tunnel refuses a connection, it appears to close it, because ssh reports nothing more. ssh and its child processes
-/// only get the variables of childEnvironment().
+/// accepted once by hand. When ssh ends, it is restarted after a pause. If a node behind the tunnel refuses a
+/// connection, it appears to close it, because ssh reports nothing more.
 class SshTunnel : public QObject
 {
     Q_OBJECT
@@ -44,8 +42,11 @@ public:
     /// Ends ssh.
     ~SshTunnel() override;
 
-    void start();
+    /// See SshProcess::start().
+    void start(bool isAskedFor = false);
     void stop();
+    /// Ends the pause after a failure. Only for when a person asks.
+    void retry() { m_ssh.endPause(); }
     State state() const { return m_state; }
     /// For HttpRequest::proxy and similar; empty unless Ready. Changes after each restart.
     QString proxyUrl() const;
@@ -59,9 +60,8 @@ Q_SIGNALS:
 
 private:
     QStringList arguments() const;
-    void launch();
+    void launch(bool isAskedFor);
     void ended(const QString &why);
-    void endProcess();
     void setState(State state);
     void tick();
 
@@ -69,12 +69,9 @@ private:
     QString m_jumpHost;
     Options m_options;
     State m_state = State::Stopped;
-    std::unique_ptr<QProcess> m_process;
     std::unique_ptr<SocketFolder> m_folder;
-    std::unique_ptr<Timer> m_timer; ///< Starting and Ready: the next check of the socket; Failed: the next attempt
-    TimePoint m_launchedAt;
-    Milliseconds m_backOff;
-    QByteArray m_said; ///< standard error of ssh, limited in length
+    SshProcess m_ssh;
+    std::unique_ptr<Timer> m_timer; ///< the next check of the socket
     QString m_failure;
 };
 

@@ -9,6 +9,7 @@
 
 #include <QCryptographicHash>
 #include <QFile>
+#include <QProcess>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -16,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace rollcall {
 
 /// Not by ssh-keyscan, which ignores the user's configuration.
-HostKey::HostKey(const QString &program, const QString &login, const QString &jumpHost,
+HostKey::HostKey(Clock &clock, const QString &program, const QString &login, const QString &jumpHost,
                  const std::function<void()> &done)
 {
     const QStringList way = remoteShellArguments(program, login, jumpHost);
@@ -27,13 +28,18 @@ HostKey::HostKey(const QString &program, const QString &login, const QString &ju
         u"-oPreferredAuthentications=none"_s,
         u"-oCheckHostIP=no"_s,
         u"-oUpdateHostKeys=no"_s};
+    const auto configured = [this, done](const SshEnd &, const QByteArray &output) {
+        read(output);
+        done();
+    };
     m_call = std::make_unique<SshCall>(
-        program, options + way, QByteArray(), [this, program, way, done](const SshCall::Answer &) {
-            m_call = std::make_unique<SshCall>(program, QStringList{u"-G"_s} + way, QByteArray(),
-                                               [this, done](const SshCall::Answer &answer) {
-                                                   read(answer.output);
-                                                   done();
-                                               });
+        clock,
+        SshProcess::Options{
+            .route = {login, jumpHost}, .program = program, .arguments = options + way, .offersKeys = false},
+        QByteArray(), [this, &clock, program, way, configured](const SshEnd &, const QByteArray &) {
+            m_call = std::make_unique<SshCall>(
+                clock, SshProcess::Options{.program = program, .arguments = QStringList{u"-G"_s} + way}, QByteArray(),
+                configured);
         });
 }
 

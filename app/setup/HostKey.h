@@ -18,7 +18,8 @@ class HostKey
 
 public:
     /// `jumpHost` may be empty; its own key must be known. `done` runs from the event loop.
-    HostKey(const QString &program, const QString &login, const QString &jumpHost, const std::function<void()> &done);
+    HostKey(Clock &clock, const QString &program, const QString &login, const QString &jumpHost,
+            const std::function<void()> &done);
 
     bool isFetched() const { return !m_words.isEmpty(); }
     QString type() const;

@@ -19,7 +19,8 @@ using namespace Qt::StringLiterals;
 
 using TestStep = ConnectionReport::Step;
 
-JumpRoute::JumpRoute(const SetupMeans &means, QString host) : m_program(means.sshProgram), m_host(std::move(host))
+JumpRoute::JumpRoute(const SetupMeans &means, QString host)
+    : m_clock(means.clock), m_program(means.sshProgram), m_host(std::move(host))
 {
     if (m_host.isEmpty()) {
         QTimer::singleShot(0, this, &JumpRoute::settle);
@@ -29,7 +30,7 @@ JumpRoute::JumpRoute(const SetupMeans &means, QString host) : m_program(means.ss
     options.program = m_program;
     m_tunnel = std::make_unique<SshTunnel>(means.clock, m_host, options);
     connect(m_tunnel.get(), &SshTunnel::stateChanged, this, &JumpRoute::tunnelChanged, Qt::QueuedConnection);
-    m_tunnel->start();
+    m_tunnel->start(true);
 }
 
 JumpRoute::~JumpRoute() = default;
@@ -54,7 +55,7 @@ void JumpRoute::tunnelChanged()
     if (m_isSettled || m_tunnel->state() != SshTunnel::State::Failed)
         return;
     const QString reason = m_tunnel->failureText();
-    m_tunnel->stop(); // repeated logins could get this computer banned
+    m_tunnel->stop(); // the person decides when to try again
     if (reason.contains(u"the host key has changed")) {
         m_failure.fail(TestStep::Route, tr("The host key of %1 has changed").arg(m_host),
                        tr("Someone may be intercepting the connection. Ask the host's administrator before you remove "
@@ -65,7 +66,7 @@ void JumpRoute::tunnelChanged()
                    tr("Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add."),
                    ConnectionReport::Remedy::OtherRoute);
     if (readSshFailure(reason.toUtf8()).kind == SshFailure::Kind::HostKeyUnknown)
-        m_key = std::make_unique<HostKey>(m_program, m_host, QString(), [this] { offerHostKey(); });
+        m_key = std::make_unique<HostKey>(m_clock, m_program, m_host, QString(), [this] { offerHostKey(); });
     else
         settle();
 }

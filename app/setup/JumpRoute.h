@@ -37,6 +37,7 @@ private:
     void offerHostKey();
     void settle();
 
+    Clock &m_clock;
     QString m_program;
     QString m_host;
     std::unique_ptr<SshTunnel> m_tunnel;

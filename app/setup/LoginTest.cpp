@@ -4,55 +4,55 @@
 
 #include "base/PlainText.h"
 #include "cluster/ExtraSettings.h"
-#include "net/Ssh.h"
 #include "watch/RecorderQuestion.h"
 
 namespace rollcall {
 
 LoginTest::LoginTest(const SetupMeans &means, const std::vector<HostMachine> &machines)
-    : m_program(means.sshProgram), m_input("echo logged' 'in\n"), m_faultOf([](const SshCall::Answer &answer) {
-          return answer.output.contains("logged in\n") ? QString() : tr("the login gives no shell");
+    : m_clock(means.clock),
+      m_program(means.sshProgram),
+      m_input("echo logged' 'in\n"),
+      m_faultOf([](const SshEnd &, const QByteArray &output) {
+          return output.contains("logged in\n") ? QString() : tr("the login gives no shell");
       })
 {
-    constexpr int AtOnce = 4; // a jump host's sshd turns away many logins at once
     for (const HostMachine &machine : machines)
         m_attempts.push_back({machine});
-    for (int i = 0; i < AtOnce; ++i)
-        startNext();
+    start();
 }
 
-LoginTest::LoginTest(const SetupMeans &means, const ClusterFile &file) : m_program(means.sshProgram)
+LoginTest::LoginTest(const SetupMeans &means, const ClusterFile &file)
+    : m_clock(means.clock), m_program(means.sshProgram)
 {
     const RecorderQuestion question(file, means.clock.utc().toMSecsSinceEpoch());
     m_input = question.input();
-    m_faultOf = [question, &clock = means.clock](const SshCall::Answer &answer) {
-        return answer.status == 0 ? question.faultOfOutput(answer.output, clock.utc().toMSecsSinceEpoch())
-                                  : RecorderQuestion::faultOfExit(answer.status, answer.output, answer.errors);
+    m_faultOf = [question, &clock = means.clock](const SshEnd &end, const QByteArray &output) {
+        return end.status == 0 ? question.faultOfOutput(output, clock.utc().toMSecsSinceEpoch())
+                               : RecorderQuestion::faultOfEnd(end, output);
     };
     m_attempts.push_back({{.node = file.extras->recorder->ssh, .login = file.extras->recorder->ssh}});
-    startNext();
+    start();
 }
 
-void LoginTest::startNext()
+void LoginTest::start()
 {
-    if (m_started == m_attempts.size())
-        return;
-    Attempt &attempt = m_attempts[m_started++];
-    attempt.call = std::make_unique<SshCall>(
-        m_program, remoteShellArguments(m_program, attempt.machine.login, attempt.machine.jumpHost), m_input,
-        [this, &attempt](const SshCall::Answer &answer) { take(attempt, answer); });
+    for (Attempt &attempt : m_attempts) {
+        const SshRoute route{.login = attempt.machine.login, .jumpHost = attempt.machine.jumpHost, .group = this};
+        attempt.call = std::make_unique<SshCall>(m_clock, SshProcess::Options{.route = route, .program = m_program},
+                                                 m_input, std::bind_front(&LoginTest::take, this, std::ref(attempt)));
+    }
 }
 
-void LoginTest::take(Attempt &attempt, const SshCall::Answer &answer)
+void LoginTest::take(Attempt &attempt, const SshEnd &end, const QByteArray &output)
 {
     using Kind = SshFailure::Kind;
-    const SshFailure failure = readSshFailure(answer.errors);
-    if (answer.status != SshCall::Answer().status) {
-        attempt.fault = m_faultOf(answer);
+    const SshFailure failure = readSshFailure(end.errors);
+    if (end.status != SshEnd::Failed) {
+        attempt.fault = m_faultOf(end, output);
     } else if (failure.kind == Kind::HostKeyUnknown) {
         attempt.fault = tr("the host key is not known yet");
         attempt.advice = tr("Log in once by hand, and check the key. It may also be that of a jump host.");
-        attempt.key = std::make_unique<HostKey>(m_program, attempt.machine.login, attempt.machine.jumpHost,
+        attempt.key = std::make_unique<HostKey>(m_clock, m_program, attempt.machine.login, attempt.machine.jumpHost,
                                                 [this] { countEnd(); });
         return;
     } else if (failure.kind == Kind::HostKeyChanged) {
@@ -65,14 +65,13 @@ void LoginTest::take(Attempt &attempt, const SshCall::Answer &answer)
         attempt.advice =
             tr("Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.");
     } else {
-        attempt.fault = failure.text.isEmpty() ? tr("no connection") : failure.text;
+        attempt.fault = end.reason().isEmpty() ? tr("no connection") : end.reason();
     }
     countEnd();
 }
 
 void LoginTest::countEnd()
 {
-    startNext();
     if (++m_ended < m_attempts.size())
         return;
     sumUp();

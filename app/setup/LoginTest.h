@@ -39,16 +39,16 @@ private:
         std::unique_ptr<HostKey> key = {};
     };
 
-    void startNext();
-    void take(Attempt &attempt, const SshCall::Answer &answer);
+    void start();
+    void take(Attempt &attempt, const SshEnd &end, const QByteArray &output);
     void countEnd();
     void sumUp();
 
+    Clock &m_clock;
     QString m_program;
     QByteArray m_input;
-    std::function<QString(const SshCall::Answer &)> m_faultOf; ///< after a successful login
+    std::function<QString(const SshEnd &, const QByteArray &output)> m_faultOf; ///< after a successful login
     std::vector<Attempt> m_attempts;
-    std::size_t m_started = 0;
     std::size_t m_ended = 0;
     ConnectionReport m_report;
 };

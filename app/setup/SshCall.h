@@ -2,33 +2,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QProcess>
-#include <functional>
+#include "net/SshProcess.h"
 
 namespace rollcall {
 
-/// One short run of ssh. Destroying it ends ssh, without waiting.
-class SshCall final : public QObject
+/// One short run of ssh that a person has asked for. Destroying it ends ssh.
+class SshCall final
 {
 public:
-    struct Answer
-    {
-        int status = 255; ///< which is also that of ssh's own failures
-        QByteArray output = {};
-        QByteArray errors = {};
-    };
+    /// Runs once, from the event loop. It may destroy the call.
+    using Done = std::function<void(const SshEnd &end, const QByteArray &output)>;
 
-    /// `done` runs once, from the event loop, after `limit` at the latest. It may destroy the call.
-    SshCall(const QString &program, const QStringList &arguments, const QByteArray &input,
-            std::function<void(const Answer &)> done, std::chrono::seconds limit = std::chrono::seconds(30));
-    ~SshCall() override;
+    /// `options.firstDeadline` limits the whole run.
+    SshCall(Clock &clock, SshProcess::Options options, const QByteArray &input, const Done &done);
 
 private:
-    void finish(const QByteArray &reason = {});
-
-    QProcess *m_process;
-    Answer m_answer;
-    std::function<void(const Answer &)> m_done;
+    SshProcess m_ssh;
 };
 
 } // namespace rollcall

@@ -3,11 +3,10 @@
 #include "watch/AnswerFetch.h"
 
 #include "history/transfer/AnswerExcerpt.h"
-#include "net/Ssh.h"
+#include "net/SshProcess.h"
 #include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
 
-#include <QProcess>
 #include <QTemporaryFile>
 
 using namespace Qt::StringLiterals;
@@ -19,27 +18,17 @@ class AnswerFetch::Transfer
 public:
     Transfer(const AnswerFetch &fetch, std::function<void(int)> progress)
         : m_question(fetch.m_question),
-          m_clock(fetch.m_clock),
           m_progress(std::move(progress)),
-          m_timer(m_clock.makeTimer([this] { fail(tr("It did not answer in time.")); }))
+          m_ssh(fetch.m_clock,
+                {.route = {.login = fetch.login()}, .program = fetch.m_ssh, .mostOutput = AnswerExcerpt::MostBytes})
     {
-        prepareSsh(m_ssh, fetch.m_ssh);
-        m_ssh.setArguments(remoteShellArguments(fetch.m_ssh, fetch.login(), {}));
-        QObject::connect(&m_ssh, &QProcess::readyReadStandardOutput, &m_ssh, [this] { read(); });
-        QObject::connect(&m_ssh, &QProcess::readyReadStandardError, &m_ssh,
-                         [this] { m_errors = m_errors.append(m_ssh.readAllStandardError()).right(8192); });
-        QObject::connect(&m_ssh, &QProcess::finished, &m_ssh, [this](int status) { finish(status); });
-        QObject::connect(&m_ssh, &QProcess::errorOccurred, &m_ssh, [this](QProcess::ProcessError error) {
-            if (error == QProcess::FailedToStart)
-                fail(tr("ssh cannot be started on this computer."));
+        QObject::connect(&m_ssh, &SshProcess::started, &m_ssh, [this] {
+            m_ssh.write(m_question.input(true));
+            m_ssh.closeInput();
         });
+        QObject::connect(&m_ssh, &SshProcess::received, &m_ssh, [this] { read(); });
+        QObject::connect(&m_ssh, &SshProcess::ended, &m_ssh, [this](const SshEnd &end) { finish(end); });
     }
-    ~Transfer()
-    {
-        m_ssh.disconnect();
-        m_ssh.close();
-    }
-    Q_DISABLE_COPY_MOVE(Transfer)
 
     void start(std::pair<qint64, qint64> span, bool isAgreed, const Job::Reply<Result<Part>> &reply)
     {
@@ -47,10 +36,7 @@ public:
         if (!isAgreed)
             return fail(tr("You have not agreed to that command yet. The board offers to review it."));
         m_question.renew(span, 0);
-        m_timer->startAt(m_clock.now() + LongestSilence);
         m_ssh.start();
-        m_ssh.write(m_question.input(true));
-        m_ssh.closeWriteChannel();
     }
 
 private:
@@ -61,29 +47,29 @@ private:
 
     void read()
     {
-        if (m_output.append(m_ssh.readAllStandardOutput()).size() > AnswerExcerpt::MostBytes)
-            return fail(tr("Its answer is too large."));
-        m_timer->startAt(m_clock.now() + LongestSilence);
+        const QByteArray &output = m_ssh.output();
+        m_ssh.setDeadline(LongestSilence);
         if (!m_head)
-            m_head = AnswerExcerpt::find(m_output);
+            m_head = AnswerExcerpt::find(output);
         if (m_head && m_head->size > 0)
-            m_reply.post([this, share = 100 * (m_output.size() - m_head->offset) / m_head->size] {
+            m_reply.post([this, share = 100 * (output.size() - m_head->offset) / m_head->size] {
                 m_progress(int(std::min<qsizetype>(100, share)));
             });
     }
 
-    void finish(int status)
+    void finish(const SshEnd &end)
     {
-        m_timer->stop();
-        if (!m_head && status != 0 && !m_errors.isEmpty())
-            return fail(RecorderQuestion::faultOfExit(status, {}, m_errors));
-        if (!m_head || m_output.size() < m_head->offset + m_head->size)
+        QByteArray &output = m_ssh.output();
+        const bool hasEnded = end.cause == SshEnd::Cause::Exited || end.cause == SshEnd::Cause::Displaced;
+        if (!hasEnded || (!m_head && end.status != 0 && !end.errors.isEmpty()))
+            return fail(RecorderQuestion::faultOfEnd(end, {}));
+        if (!m_head || output.size() < m_head->offset + m_head->size)
             return fail(tr("The transfer was cut off."));
         if (const QString fault = m_question.faultOfMarks(m_head->marks); !fault.isEmpty())
             return fail(fault);
         if (m_head->size == 0)
             return m_reply.send(Part());
-        const auto save = [text = std::exchange(m_output, {}).sliced(m_head->offset, m_head->size)]() -> Result<Part> {
+        const auto save = [text = std::exchange(output, {}).sliced(m_head->offset, m_head->size)]() -> Result<Part> {
             const auto file = std::make_shared<QTemporaryFile>();
             const QByteArray bytes = QByteArray::fromBase64(text);
             if (!file->open() || file->fileName().isEmpty() || file->write(bytes) != bytes.size() || !file->flush())
@@ -95,14 +81,10 @@ private:
     }
 
     RecorderQuestion m_question;
-    Clock &m_clock;
     std::function<void(int)> m_progress;
     Job::Reply<Result<Part>> m_reply;
-    QByteArray m_output;
-    QByteArray m_errors;
     std::optional<AnswerExcerpt> m_head;
-    QProcess m_ssh;
-    std::unique_ptr<Timer> m_timer;
+    SshProcess m_ssh;
 };
 
 AnswerFetch::AnswerFetch(const ClusterFile &file, const Agreements &agreements, Clock &clock, QString ssh)

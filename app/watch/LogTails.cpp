@@ -74,9 +74,6 @@ LogTails::LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell
       m_tell(std::move(tell)),
       m_timer(clock.makeTimer([this] { fetch(); }))
 {
-    if (m_options.agreements)
-        m_hosts = std::make_unique<SshAccess>(clock, agreedCommands(*m_options.agreements),
-                                              SshAccess::Options{.program = m_options.sshProgram});
     connect(&watch, &Watch::stateChanged, this, &LogTails::noticeTrouble);
 }
 
@@ -159,9 +156,9 @@ bool LogTails::fetchOwn(const TargetState &node, bool hasApi)
         return true;
     }
     const HostMachine machine = machineOf(settings, m_watch.file().jumpHost);
-    if (m_hosts && !machine.login.isEmpty() &&
+    if (m_options.agreements && !machine.login.isEmpty() &&
         std::ranges::any_of(tailCommands(machine), std::bind_front(agreedCommands(*m_options.agreements), machine))) {
-        m_fetch->askHost(*m_hosts, machine);
+        m_fetch->askHost(m_watch.hosts(), machine);
         m_hostsAt = m_clock.now() + HostPause;
         return true;
     }
@@ -205,8 +202,8 @@ void LogTails::fetch()
         m_apiAt = m_clock.now() + ApiPause;
         m_fetch->askApi(*m_source, *offer);
     }
-    if (std::exchange(m_wantsProxy, false) && m_hosts && state->file->hasProxy())
-        m_fetch->askProxy(*m_hosts, *state, agreedCommands(*m_options.agreements));
+    if (std::exchange(m_wantsProxy, false) && m_options.agreements && state->file->hasProxy())
+        m_fetch->askProxy(m_watch.hosts(), *state, agreedCommands(*m_options.agreements));
     if (!m_wanted.isEmpty())
         m_timer->startAt(m_apiAt);
     if (m_isFollowing && state->file->kubernetes) // they take turns

@@ -60,7 +60,6 @@ private:
     Clock &m_clock;
     Watch::Options m_options;
     Tell m_tell;
-    std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<BundleSource> m_source;
     std::unique_ptr<TailFetch> m_fetch; ///< until its tails are judged
     std::unique_ptr<Timer> m_timer;

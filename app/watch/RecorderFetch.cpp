@@ -8,7 +8,6 @@
 #include "history/ClusterHistory.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "incidents/IncidentTracker.h"
-#include "net/Ssh.h"
 #include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
 
@@ -26,23 +25,23 @@ RecorderFetch::RecorderFetch(ClusterHistory &history, const ClusterFile &file, C
       m_clock(clock),
       m_recorder(*file.extras->recorder),
       m_question(file, clock.utc().toMSecsSinceEpoch()),
-      m_timer(clock.makeTimer([this] { m_round.isAnswerDue ? fail(tr("It did not answer in time.")) : next(); }))
+      m_ssh(clock, {.route = {.login = m_recorder.ssh},
+                    .program = ssh,
+                    .mostOutput = HistoryExcerpt::MostBytes,
+                    .firstPause = 5s,
+                    .longestPause = 5min}),
+      m_timer(clock.makeTimer([this] { next(); }))
 {
     history.tracker()->leaveSilenceToRecorder(true);
-    prepareSsh(m_ssh, ssh);
-    m_ssh.setArguments(remoteShellArguments(ssh, m_recorder.ssh, {}));
-    connect(&m_ssh, &QProcess::readyReadStandardOutput, this, &RecorderFetch::read);
-    connect(&m_ssh, &QProcess::readyReadStandardError, this,
-            [this] { m_round.errors = m_round.errors.append(m_ssh.readAllStandardError()).right(8192); });
-    connect(&m_ssh, &QProcess::finished, this, &RecorderFetch::onExit);
-    connect(
-        &m_ssh, &QProcess::errorOccurred, this,
-        [this](QProcess::ProcessError error) {
-            if (error == QProcess::FailedToStart)
-                fail(tr("ssh cannot be started on this computer."));
-        },
-        Qt::QueuedConnection);
+    connect(&m_ssh, &SshProcess::started, this, &RecorderFetch::send);
+    connect(&m_ssh, &SshProcess::received, this, &RecorderFetch::read);
+    connect(&m_ssh, &SshProcess::ended, this, [this](const SshEnd &end) {
+        if (m_round.isAnswerDue)
+            fail(RecorderQuestion::faultOfEnd(end, m_ssh.output()));
+    });
+    connect(&m_ssh, &SshProcess::rested, this, &RecorderFetch::next);
     connect(&history, &ClusterHistory::resumed, this, [this] {
+        m_ssh.forgetAttempts();
         if (m_round.askedAt == 0)
             next();
         else
@@ -83,7 +82,7 @@ void RecorderFetch::next()
         m_round.lacked = std::max(m_round.lacked, lacking);
         m_round.gap = gaps.back();
         ask();
-        if (m_backoff == 0s && Milliseconds(m_round.lacked) > 1min)
+        if (!m_hasFailed && Milliseconds(m_round.lacked) > 1min)
             m_history.setFetchNote(
                 tr("Fetching the history from %1: %2 %").arg(m_recorder.ssh).arg(100 - 100 * lacking / m_round.lacked));
     });
@@ -93,29 +92,36 @@ void RecorderFetch::ask()
 {
     m_round.askedAt = m_clock.utc().toMSecsSinceEpoch();
     m_round.isAnswerDue = true;
-    m_timer->startAt(m_clock.now() + 10min);
-    if (m_ssh.state() == QProcess::NotRunning)
-        m_ssh.start();
+    m_ssh.isRunning() ? send() : m_ssh.start();
+}
+
+void RecorderFetch::send()
+{
+    m_round.askedAt = m_clock.utc().toMSecsSinceEpoch(); // it may have waited for its turn
+    m_round.searched = 0;
+    m_ssh.setIdle(false);
+    m_ssh.setDeadline(30s); // until the first line
     m_question.renew(m_round.gap, m_round.askedAt);
     m_ssh.write(m_question.input());
 }
 
 void RecorderFetch::read()
 {
-    const QByteArray bytes = m_ssh.readAllStandardOutput();
-    QByteArray &output = m_round.output;
-    if (output.append(bytes).size() > HistoryExcerpt::MostBytes)
-        return fail(tr("Its answer is too large."));
-    if (!m_round.isAnswerDue || !bytes.contains('\n'))
+    QByteArray &output = m_ssh.output();
+    const qsizetype searched = std::exchange(m_round.searched, output.size());
+    if (!m_round.isAnswerDue || output.indexOf('\n', searched) < 0)
         return;
     const qsizetype start = output.indexOf(HistoryExcerpt::Start);
     const qsizetype end = start < 0 ? -1 : output.indexOf('\n', start);
     if (end < 0) {
         output.remove(0, output.lastIndexOf('\n') + 1);
+        m_round.searched = output.size();
+        m_ssh.setDeadline(10min);
         return;
     }
     m_round.isAnswerDue = false;
-    m_timer->stop();
+    m_ssh.clearDeadline();
+    m_ssh.setIdle(true); // a long history must not keep other readers from this machine
     m_step = runInBackground<Result<HistoryExcerpt>>(
         [line = std::exchange(output, {}).sliced(start, end - start), gap = m_round.gap] {
             return HistoryExcerpt::parse(line, gap.first, gap.second);
@@ -135,34 +141,23 @@ void RecorderFetch::take(Result<HistoryExcerpt> &&answer)
     m_step = m_history.fill(source(), std::move(excerpt), [this](bool isDone) {
         if (!isDone && m_history.isWriter())
             return fail(tr("The history on this computer cannot be written."));
-        m_backoff = 0s;
+        m_hasFailed = false;
+        m_ssh.forgetAttempts();
         next();
     });
-}
-
-void RecorderFetch::onExit(int status)
-{
-    constexpr int SshFailed = 255;
-    if (!m_round.isAnswerDue)
-        return;
-    const SshFailure failure = readSshFailure(m_round.errors);
-    if (status == SshFailed && failure.kind == SshFailure::Kind::KeyRefused)
-        m_backoff = 30min; // repeated attempts can get this computer banned
-    fail(RecorderQuestion::faultOfExit(status, m_round.output, m_round.errors));
 }
 
 void RecorderFetch::fail(const QString &reason)
 {
     hangUp();
-    m_backoff = std::max(m_backoff, std::clamp<Milliseconds>(2 * m_backoff, 5s, 5min));
-    m_timer->startAt(m_clock.now() + m_backoff);
+    m_hasFailed = true;
+    m_ssh.rest();
     m_history.setFetchNote(tr("The history cannot be fetched from %1. %2").arg(m_recorder.ssh, reason));
 }
 
 void RecorderFetch::hangUp()
 {
-    const QSignalBlocker quiet(m_ssh);
-    m_ssh.close();
+    m_ssh.stop();
     m_step = {};
     m_round = {};
 }

@@ -6,10 +6,10 @@
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
 #include "cluster/ExtraSettings.h"
+#include "net/SshProcess.h"
 #include "platform/Job.h"
 #include "watch/RecorderQuestion.h"
 
-#include <QProcess>
 #include <limits>
 
 namespace rollcall {
@@ -33,9 +33,9 @@ private:
     QString source() const;
     void next();
     void ask();
+    void send();
     void read();
     void take(Result<HistoryExcerpt> &&answer);
-    void onExit(int status);
     void fail(const QString &reason);
     void hangUp();
 
@@ -46,8 +46,7 @@ private:
         qint64 lacked = 0;                                  ///< milliseconds, at its start
         std::pair<qint64, qint64> gap = {};
         qint64 askedAt = 0;
-        QByteArray output = {};
-        QByteArray errors = {};
+        qsizetype searched = 0; ///< bytes of output without a line break
         bool isAnswerDue = false;
         bool isRepeated = false; ///< there will be more to fetch soon
         QString lastNote = {};
@@ -57,9 +56,9 @@ private:
     Clock &m_clock;
     RecorderSettings m_recorder;
     RecorderQuestion m_question;
-    QProcess m_ssh;
+    SshProcess m_ssh;
     Round m_round;
-    Milliseconds m_backoff{0}; ///< 0: the last attempt did not fail
+    bool m_hasFailed = false; ///< the last attempt
     Job m_step;
     std::unique_ptr<Timer> m_timer;
 };

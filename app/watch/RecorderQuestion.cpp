@@ -33,7 +33,7 @@ QByteArray RecorderQuestion::input(bool wantsAnswers) const
 {
     const auto time = [](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, Utc).toString(Qt::ISODateWithMs); };
     // An installation without root is not on the path of a login without a terminal.
-    return u"PATH=\"$PATH:$HOME/.local/bin\" %1 </dev/null || exit\n"_s
+    return u"echo; PATH=\"$PATH:$HOME/.local/bin\" %1 </dev/null || exit\n"_s
         .arg((wantsAnswers ? answersCommand : recorderCommand)(m_recorder, time(m_span.first), time(m_span.second)))
         .toUtf8();
 }
@@ -77,18 +77,24 @@ QString RecorderQuestion::faultOfOutput(const QByteArray &output, qint64 now) co
     return fault.isEmpty() ? stalenessOf(answer.value()) : fault;
 }
 
-QString RecorderQuestion::faultOfExit(int status, const QByteArray &output, const QByteArray &errors)
+QString RecorderQuestion::faultOfEnd(const SshEnd &end, const QByteArray &output)
 {
     constexpr int NotFound = 127;
-    constexpr int SshFailed = 255;
+    if (end.cause == SshEnd::Cause::NotStarted)
+        return tr("ssh cannot be started on this computer.");
+    if (end.cause == SshEnd::Cause::TimedOut)
+        return tr("It did not answer in time.");
+    if (end.cause == SshEnd::Cause::TooLarge)
+        return tr("Its answer is too large.");
+    const QByteArray &errors = end.errors;
     const SshFailure failure = readSshFailure(errors);
-    if (status == NotFound)
+    if (end.status == NotFound)
         return tr("Rollcall is not installed there.");
     if (errors.contains("unknown option --") || errors.contains("rollcall: unknown command"))
         return tr("Its Rollcall is too old. Upgrade it, and restart its service.");
-    if (failure.text.isEmpty() || output.contains(HistoryExcerpt::Start))
+    if (failure.text.isEmpty() || end.cause == SshEnd::Cause::Displaced || output.contains(HistoryExcerpt::Start))
         return tr("The transfer was cut off, and will be tried again.");
-    if (status == SshFailed)
+    if (end.status == SshEnd::Failed)
         return tr("ssh failed: %1").arg(failure.text.mid(failure.text.startsWith(u"ssh: ") ? 5 : 0));
     return tr("It answered: %1").arg(Wording::plain(QString::fromUtf8(errors.trimmed().split('\n').last()), 300));
 }

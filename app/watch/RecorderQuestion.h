@@ -10,6 +10,7 @@
 namespace rollcall {
 
 struct HistoryExcerpt;
+struct SshEnd;
 
 /// One request to a cluster's recorder, and what can be wrong with the answer. Times are milliseconds since the epoch.
 /// A fault is a sentence for people; empty: none.
@@ -22,7 +23,7 @@ public:
     RecorderQuestion(const ClusterFile &file, qint64 now);
     void renew(std::pair<qint64, qint64> span, qint64 now);
 
-    /// For the shell on the recorder.
+    /// For the shell on the recorder. It prints an empty line at once, which proves the login.
     QByteArray input(bool wantsAnswers = false) const;
     QString faultOfMarks(const QStringList &marks) const;
     QString faultOf(const Result<HistoryExcerpt> &answer, qint64 now) const;
@@ -31,7 +32,7 @@ public:
     /// Either of those, for all that the shell has printed.
     QString faultOfOutput(const QByteArray &output, qint64 now) const;
     /// For a shell that has ended without an answer.
-    static QString faultOfExit(int status, const QByteArray &output, const QByteArray &errors);
+    static QString faultOfEnd(const SshEnd &end, const QByteArray &output);
 
 private:
     RecorderSettings m_recorder;

@@ -43,10 +43,8 @@ StandingLogs::StandingLogs(Watch &watch, Clock &clock, const Watch::Options &opt
       m_tell(std::move(tell)),
       m_timer(clock.makeTimer([this] { fetch(); }))
 {
-    if (options.agreements) {
+    if (options.agreements)
         m_isAgreed = agreedCommands(*options.agreements);
-        m_hosts = std::make_unique<SshAccess>(clock, m_isAgreed, SshAccess::Options{.program = options.sshProgram});
-    }
     connect(&watch, &Watch::stateChanged, this, &StandingLogs::follow);
 }
 
@@ -85,28 +83,29 @@ void StandingLogs::fetch()
     std::erase_if(m_nodes, [&](const auto &each) {
         return each.first != proxy && std::ranges::count(file.nodes, each.first, &Node::name) == 0;
     });
-    if (m_hosts && file.hasProxy() && now >= m_nodes[proxy].host.until &&
-        m_fetch->askProxy(*m_hosts, *state, m_isAgreed))
+    if (m_isAgreed && file.hasProxy() && now >= m_nodes[proxy].host.until &&
+        m_fetch->askProxy(m_watch.hosts(), *state, m_isAgreed))
         m_byHost.append(proxy);
     for (std::size_t i = 0; i < file.nodes.size(); ++i) {
         const TargetState &node = *state->targets[(m_turn + i) % file.nodes.size()];
         const QString &name = node.settings.name;
         const HostMachine machine = machineOf(node.settings, file.jumpHost);
         const bool hasHost =
-            node.settings.isPod() || (m_hosts && !machine.login.isEmpty() &&
+            node.settings.isPod() || (m_isAgreed && !machine.login.isEmpty() &&
                                       std::ranges::any_of(tailCommands(machine), std::bind_front(m_isAgreed, machine)));
         const auto offer = std::ranges::find_if(offers, [&node](const CollectOffer &each) {
             return each.target == node.id && each.scope == CollectOffer::Scope::MissingLogs;
         });
+        const bool hasApi = offer != offers.end() && now >= m_api.until;
         if (!node.facts.reachability.isLive()) {
             if (m_nodes[name].status)
                 m_nodes[name].status = LogFact::Status::Failed;
-        } else if (hasHost && now >= m_nodes[name].host.until) {
+        } else if (hasHost && now >= m_nodes[name].host.until && (!hasApi || now >= m_nodes[name].apiUntil)) {
             if (i >= HostsInATurn)
                 continue;
             m_byHost.append(name);
-            node.settings.isPod() ? m_fetch->askPod(*m_source, node) : m_fetch->askHost(*m_hosts, machine);
-        } else if (offer != offers.end() && now >= m_api.until) {
+            node.settings.isPod() ? m_fetch->askPod(*m_source, node) : m_fetch->askHost(m_watch.hosts(), machine);
+        } else if (hasApi) {
             m_byApi.append(name);
             m_lines = std::min(m_isBusy ? 500 : FewLogLines, 10'000 / int(file.nodes.size()));
             if (m_byApi.size() == 1)
@@ -119,7 +118,7 @@ void StandingLogs::fetch()
 void StandingLogs::pace(Backoff &backoff, LogFact::Status status) const
 {
     backoff.failures = status == LogFact::Status::Read ? 0 : std::min(backoff.failures + 1, 4);
-    // Frequent failed logins may get this computer banned.
+    // sudo may mail each refusal to root.
     const Milliseconds pause =
         std::max<Milliseconds>(m_watch.file().rules->logInterval, &backoff == &m_api ? 0s : 5min);
     backoff.until = m_clock.now() + pause * ((1 << backoff.failures) - 1);
@@ -141,8 +140,13 @@ void StandingLogs::keep(const LogTail &tail)
 void StandingLogs::judge()
 {
     std::map<QString, LogFact::Status> &results = m_fetch->results;
-    for (const QString &name : std::as_const(m_byHost))
-        pace(m_nodes[name].host, results[name]);
+    const ClusterFile &file = m_watch.file();
+    for (const QString &name : std::as_const(m_byHost)) {
+        if (file.kubernetes || m_fetch->reached.contains(name))
+            pace(m_nodes[name].host, results[name]);
+        else
+            m_nodes[name].apiUntil = m_clock.now() + std::max<Milliseconds>(2 * file.rules->logInterval, 5min);
+    }
     if (!m_byApi.isEmpty())
         pace(m_api, results[m_byApi.front()]);
     for (const QString &name : m_api.failures > 0 ? m_byApi : QStringList())

@@ -31,6 +31,7 @@ private:
         QMap<QString, qint64> ends;      ///< by log, the time of its last line
         std::map<QString, LogTail> kept; ///< by log, its last lines
         Backoff host;
+        TimePoint apiUntil = TimePoint::min(); ///< after a failed login, the API stands in if it can
     };
 
     void follow();
@@ -44,7 +45,6 @@ private:
     Clock &m_clock;
     HostInspector::Tell m_tell;
     std::function<bool(const HostMachine &, const HostCommand &)> m_isAgreed;
-    std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<BundleSource> m_source;
     std::unique_ptr<TailFetch> m_fetch; ///< until its tails are judged
     std::unique_ptr<Timer> m_timer;

@@ -133,6 +133,8 @@ void TailFetch::run(HostAccess &access, const HostMachine &machine, const QStrin
             [output](const HostCommand &, const QByteArray &chunk) { output->append(chunk); });
     connect(collection, &HostCollection::ended, this,
             [this, output, &access, machine](const HostCommand &command, const HostOutcome &outcome) {
+                if (outcome.exitStatus)
+                    reached.insert(machine.node);
                 if (machine.isProxy) {
                     for (const LogTail &tail :
                          proxyTailsIn(machine.node, m_publicHost, *output, m_clock.utc().toMSecsSinceEpoch()))

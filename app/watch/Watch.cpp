@@ -13,7 +13,8 @@
 
 namespace rollcall {
 
-Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secrets, Options options, QObject *parent)
+Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secrets, const Options &options,
+             QObject *parent)
     : QObject(parent),
       d(std::make_unique<Private>(*this, std::move(file), clock, http, secrets, options)),
       m_logs(std::make_unique<LogTails>(*this, clock, options, std::bind_front(&Private::tellLogs, d.get())))
@@ -28,7 +29,7 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
     }
     new AccessLogReader(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new ProxyInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
-    new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()),
+    new HostInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()),
                       std::bind_front(&Private::factsOf, d.get()));
 }
 
@@ -69,6 +70,7 @@ void Watch::probeNow(TargetId target)
 
 void Watch::retryLogins()
 {
+    d->hosts().retryLogins();
     d->retryLogins();
     d->settingsFiles().readNow();
 }
@@ -126,6 +128,11 @@ std::vector<ShownAnswer> Watch::lastAnswers(TargetId target) const
 PrometheusSource &Watch::prometheus()
 {
     return d->prometheus();
+}
+
+SshAccess &Watch::hosts()
+{
+    return d->hosts();
 }
 
 std::unique_ptr<BundleSource> Watch::bundleSource()

@@ -23,6 +23,7 @@ class Agreements;
 class BundleSource;
 class LogTails;
 class PrometheusSource;
+class SshAccess;
 
 /// Watches one cluster: connects products, scheduler and evaluator, and signals state changes. Used by the window as
 /// well as by `watch` and `check`.
@@ -49,7 +50,7 @@ public:
         unsigned seed = 0;                          ///< for the jitter of the intervals; 0: random
         WatchObserver *history = nullptr;           ///< receives all data; must outlive the watch; null: none
         WebSocketClient *sockets = nullptr;         ///< null: creates one; replaced in tests
-        QString sshProgram = QStringLiteral("ssh"); ///< for the jump host; replaced in tests
+        QString sshProgram = QStringLiteral("ssh"); ///< replaced in tests
         Agreements *agreements = nullptr;           ///< must outlive the watch; null: no secret is read or sent
         /// Where other processes announce what they are doing to this cluster; see OngoingWork. Empty: the usual one.
         QString workFolder = {};
@@ -58,7 +59,7 @@ public:
         bool judgesAhead = false; ///< for a window, which shows each snapshot; see Judgement
     };
 
-    Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secrets, Options options,
+    Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secrets, const Options &options,
           QObject *parent = nullptr);
     ~Watch() override;
 
@@ -71,8 +72,8 @@ public:
     bool hasProbe(TargetId target, const QString &id) const;
     /// Runs all probes of one target (all targets if invalid) now, including those on demand.
     void probeNow(TargetId target = {});
-    /// If a password was refused, reads the secrets again and tries once more. Only for when a person asks, because
-    /// each attempt counts towards locking the account.
+    /// If a password was refused, reads the secrets again and tries once more; likewise for ssh. Only for when a
+    /// person asks, because each attempt counts towards locking the account.
     void retryLogins();
     /// Adds a node's goroutine values from before this watch; see Evaluator::rememberGoroutines(). Names that are not
     /// in the file are ignored.
@@ -102,6 +103,8 @@ public:
     PrometheusSource &prometheus();
     /// That of its history, if it has one.
     IncidentTracker &incidents();
+    /// For everything that reads this cluster's hosts. Without `agreements` it runs nothing.
+    SshAccess &hosts();
     LogTails &logs() { return *m_logs; }
     /// For one troubleshooting bundle. It may outlive the watch; then it cannot ask anything more.
     std::unique_ptr<BundleSource> bundleSource();

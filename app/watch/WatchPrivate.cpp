@@ -520,6 +520,8 @@ void Watch::Private::retryLogins()
 {
     if (m_phase != Phase::Asking)
         return;
+    if (m_tunnel)
+        m_tunnel->retry();
     const bool isOfCanary = m_canary.forgetRefusedLogins();
     if (m_followUps->forgetRefusedPassword() || isOfCanary)
         readSecrets(); // the password may have been corrected; new probes and a new canary follow

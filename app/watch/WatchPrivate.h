@@ -6,6 +6,7 @@
 #include "net/SshTunnel.h"
 #include "probe/Scheduler.h"
 #include "products/Product.h"
+#include "trust/HostAgreement.h"
 #include "trust/SecretGate.h"
 #include "watch/AnswerInbox.h"
 #include "watch/AnswerRedaction.h"
@@ -63,6 +64,7 @@ public:
     std::vector<ShownAnswer> lastAnswers(TargetId target) const;
     std::vector<Milliseconds> takeLateness();
     SettingsInspector &settingsFiles() { return m_settingsFiles; }
+    SshAccess &hosts() { return m_hosts; }
     PrometheusSource &prometheus() { return m_prometheus; }
     // For a bundle.
     bool hasBegun() const { return m_phase == Phase::Asking || m_phase == Phase::Finished; }
@@ -136,7 +138,14 @@ private:
     std::unique_ptr<Scheduler> m_scheduler;
     std::optional<FollowUpProbes> m_followUps; ///< made with the scheduler
     CanaryRunner m_canary;
-    SettingsInspector m_settingsFiles{m_owner, m_clock, m_options, std::bind_front(&Private::tellInspection, this),
+    SshAccess m_hosts{m_clock,
+                      m_options.agreements ? agreedCommands(*m_options.agreements) : nullptr,
+                      {.program = m_options.sshProgram}};
+    SettingsInspector m_settingsFiles{m_owner,
+                                      m_hosts,
+                                      m_clock,
+                                      m_options,
+                                      std::bind_front(&Private::tellInspection, this),
                                       [this] { m_inbox.wake(); }};
     PrometheusSource m_prometheus{m_clock, m_http};
     AnswerInbox m_inbox;

@@ -30,6 +30,8 @@ public:
     void makeKey(const QString &name);
     void write(const QString &name, const QByteArray &bytes);
     QByteArray read(const QString &name) const;
+    /// What sshd has logged since it started.
+    const QByteArray &log() { return m_log.append(m_process.readAllStandardError()); }
     quint16 port() const { return m_port; }
     QString path(const QString &name) const { return m_folder.filePath(name); }
     /// Arguments for ssh: `-F` and the configuration.
@@ -44,6 +46,7 @@ private:
     QTemporaryDir m_folder;
     QString m_sshd;
     QProcess m_process;
+    QByteArray m_log;
     quint16 m_port = 0;
     bool m_hasMadeFolder = false;
 };

@@ -36,7 +36,7 @@ MomentReader *FetchedMoments::readerAt(const QDateTime &moment)
             m_span = span;
             m_note = tr("This moment is too old: %1 no longer has its details.").arg(login);
         } else {
-            m_retryAt = m_history.utc().addSecs(m_pause *= 3);
+            m_retryAt = m_history.utc().addSecs(15);
             m_note = tr("The details of this moment cannot be fetched from %1. %2").arg(login, part.error().message);
         }
         Q_EMIT changed();

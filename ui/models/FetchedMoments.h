@@ -34,7 +34,6 @@ private:
     QString m_note;
     QDateTime m_retryAt;
     bool m_wasAgreed = false;
-    qint64 m_pause = 5; ///< seconds; it grows, because repeated logins can get this computer banned
     Job m_fetching;
 };
 

@@ -3,10 +3,8 @@
 #pragma once
 
 #include "alerts/sharing/SharedLines.h"
-#include "base/Clock.h"
 #include "cluster/ExtraSettings.h"
-
-#include <QProcess>
+#include "net/SshProcess.h"
 
 namespace rollcall {
 
@@ -17,13 +15,12 @@ class RecorderLink final : public QObject
     Q_OBJECT
 public:
     RecorderLink(Clock &clock, RecorderSettings recorder);
-    ~RecorderLink() override;
 
     const RecorderSettings &recorder() const { return m_recorder; }
     /// Is sent at once if it differs, and repeated every few seconds.
     void offer(const QJsonObject &message);
     /// Ends the pause after a failure.
-    void retry();
+    void retry() { m_ssh.endPause(); }
     /// Whether the last offer has been answered.
     bool isCurrent() const { return !m_answer.isEmpty() && m_answered == m_message; }
     /// Empty while there is no connection.
@@ -37,26 +34,23 @@ Q_SIGNALS:
     void changed();
 
 private:
-    enum class Phase { Resting, LoggingIn, Idle, Asking };
-    void onTime();
+    enum class Phase { LoggingIn, Idle, Asking };
+    void greet();
     void ask();
     void read();
-    void onExit(int status);
     void fail(const QString &reason);
 
     Clock &m_clock;
     RecorderSettings m_recorder;
-    QProcess m_ssh;
+    SshProcess m_ssh;
     SharedLines m_lines;
-    Phase m_phase = Phase::Resting;
+    Phase m_phase = Phase::LoggingIn;
     QJsonObject m_message, m_answered, m_answer;
-    QByteArray m_errors;
     QString m_fault;
     bool m_isSkewed = false;
     qint64 m_askedAt = 0;
     TimePoint m_startedAt;
-    Milliseconds m_backoff{0};
-    std::unique_ptr<Timer> m_timer;
+    std::unique_ptr<Timer> m_timer; ///< for the next question
 };
 
 } // namespace rollcall

@@ -42,12 +42,13 @@ void RecorderMachine::run(const QByteArray &commands, std::chrono::seconds limit
             shellLine({QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)}),
             shellLine({QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)}));
     }
-    // A subshell runs nothing until all has arrived, and finishes its change even if the call is ended.
-    const Secret input("(\n" + values.toUtf8() + recorderResource(u"recorder.sh"_s) + commands +
+    // The empty line proves the login. A subshell runs nothing until all has arrived, and finishes its change even if
+    // the call is ended.
+    const Secret input("echo\n(\n" + values.toUtf8() + recorderResource(u"recorder.sh"_s) + commands +
                        "\nfinish\n) </dev/null\n");
-    const auto take = [this, done](const SshCall::Answer &answer) {
+    const auto take = [this, done](const SshEnd &end, const QByteArray &output) {
         Answers answers;
-        for (const QString &line : QString::fromUtf8(answer.output).split(u'\n')) {
+        for (const QString &line : QString::fromUtf8(output).split(u'\n')) {
             if (line.startsWith(u'@'))
                 answers.insert(line.section(u' ', 0, 0).mid(1), line.section(u' ', 1));
         }
@@ -55,14 +56,18 @@ void RecorderMachine::run(const QByteArray &commands, std::chrono::seconds limit
             m_lingers = answers.contains(u"lingers"_s);
             return done(answers);
         }
-        const QString said = QString::fromUtf8(answer.errors).trimmed().section(u'\n', -2).simplified();
+        const QString said = end.cause == SshEnd::Cause::Exited
+                                 ? QString::fromUtf8(end.errors).trimmed().section(u'\n', -2).simplified()
+                                 : end.reason();
         done(Error{u"failed"_s, said.isEmpty() ? tr("The recorder did not answer.")
                                                : tr("It failed on the recorder: %1").arg(said)});
     };
-    m_call = m_place.isLocal() ? std::make_unique<SshCall>(u"sh"_s, QStringList(), input.reveal(), take, limit)
-                               : std::make_unique<SshCall>(m_means.sshProgram,
-                                                           remoteShellArguments(m_means.sshProgram, m_place.login, {}),
-                                                           input.reveal(), take, limit);
+    SshProcess::Options options{.program = u"sh"_s, .firstDeadline = limit};
+    if (!m_place.isLocal()) {
+        options.route = {.login = m_place.login, .isUrgent = true};
+        options.program = m_means.sshProgram;
+    }
+    m_call = std::make_unique<SshCall>(m_means.clock, options, input.reveal(), take);
 }
 
 QString RecorderMachine::obstacleIn(const Answers &answers, const QVersionNumber &version) const

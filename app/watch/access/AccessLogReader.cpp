@@ -74,10 +74,8 @@ AccessLogReader::AccessLogReader(Watch &watch, Clock &clock, const Watch::Option
       m_tell(std::move(tell)),
       m_timer(clock.makeTimer([this] { begin(); }))
 {
-    if (options.agreements) {
+    if (options.agreements)
         m_isAgreed = agreedCommands(*options.agreements);
-        m_hosts = std::make_unique<SshAccess>(clock, m_isAgreed, SshAccess::Options{.program = options.sshProgram});
-    }
     // Rounds that choose their probes are not about the cluster's health.
     if (m_repeats || (options.isOneRound && !options.filter && options.alsoAsked.isEmpty()))
         connect(&watch, &Watch::begun, this, &AccessLogReader::follow);
@@ -142,7 +140,7 @@ void AccessLogReader::search()
         m_places = accessLogPlaces(*m_file, {});
         return read();
     }
-    if (!m_hosts || !std::ranges::all_of(commands, std::bind_front(m_isAgreed, accessLogMachineOf(*m_file))))
+    if (!m_isAgreed || !std::ranges::all_of(commands, std::bind_front(m_isAgreed, accessLogMachineOf(*m_file))))
         return tell(u"not_agreed"_s, {});
     std::erase_if(commands, [](const HostCommand &command) { return !command.name.startsWith(AccessLogSearch); });
     const auto outputs = std::make_shared<QMap<QString, QByteArray>>();
@@ -229,7 +227,7 @@ void AccessLogReader::readHost(qint64 budget)
 void AccessLogReader::run(std::vector<HostCommand> commands, const Output &ended, const std::function<void()> &finished)
 {
     if (!m_collection)
-        m_collection = std::make_unique<SshCollection>(*m_hosts, accessLogMachineOf(*m_file), commands);
+        m_collection = m_watch.hosts().prepare(accessLogMachineOf(*m_file), commands);
     m_collection->disconnect(this);
     const auto output = std::make_shared<QByteArray>();
     connect(m_collection.get(), &HostCollection::output, this,
@@ -309,13 +307,13 @@ void AccessLogReader::fail(const QString &status, const QString &detail)
         m_places.erase(m_places.begin());
         return read();
     }
-    if (status != u"failed")
-        m_places.clear();
+    m_failures = std::min(m_failures + 1, status == u"no_access" ? 5 : 3);
+    if (status == u"failed") // the collection paces its logins
+        return tell(status, detail);
+    m_places.clear();
     m_collection.reset(); // a new group only counts from the next login
-    // Frequent failed logins may get this computer banned, and each refusal of sudo may send a mail.
-    m_failures = std::min(m_failures + 1, status == u"failed" || status == u"no_access" ? 5 : 3);
     const bool hasWorked = m_status == u"read" || m_status == u"sampled";
-    if (m_file->extras->accessLog.file.isEmpty() && !hasWorked)
+    if (m_file->extras->accessLog.file.isEmpty() && !hasWorked) // each refusal of sudo may send a mail
         m_retryAt = m_clock.now() + 30s * (1 << m_failures);
     tell(status, detail);
 }

@@ -10,7 +10,6 @@
 namespace rollcall {
 
 class AccessTally;
-class SshAccess;
 class SshCollection;
 
 /// Reads what is new in the proxy's access log, once in each interval. After each reading, the proxy's topic `access`
@@ -52,7 +51,6 @@ private:
     bool m_repeats;
     HostInspector::Tell m_tell;
     std::function<bool(const HostMachine &, const HostCommand &)> m_isAgreed;
-    std::unique_ptr<SshAccess> m_hosts;
     std::unique_ptr<Timer> m_timer;
     std::unique_ptr<const ClusterFile> m_file; ///< a copy, as it may change during a reading; null: no log
     // Both are lent to another thread while it counts.

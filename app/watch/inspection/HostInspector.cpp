@@ -49,7 +49,7 @@ QJsonObject withoutSecrets(QJsonObject read, const Watch &watch)
 
 } // namespace
 
-HostInspector::HostInspector(Watch &watch, Clock &clock, Watch::Options options, Tell tell, FactsOf factsOf)
+HostInspector::HostInspector(Watch &watch, Clock &clock, const Watch::Options &options, Tell tell, FactsOf factsOf)
     : Inspector(&watch),
       m_watch(watch),
       m_clock(clock),
@@ -58,9 +58,6 @@ HostInspector::HostInspector(Watch &watch, Clock &clock, Watch::Options options,
       m_tell(std::move(tell)),
       m_factsOf(std::move(factsOf))
 {
-    if (m_agreements)
-        m_hosts = std::make_unique<SshAccess>(clock, agreedCommands(*m_agreements),
-                                              SshAccess::Options{.program = std::move(options.sshProgram)});
     if (options.readsLogs && !m_isOneRound)
         connect(&watch, &Watch::stateChanged, this, &HostInspector::lookOnce);
     connect(&watch, &Watch::finished, this, [this] {
@@ -74,8 +71,8 @@ HostInspector::HostInspector(Watch &watch, Clock &clock, Watch::Options options,
 void HostInspector::lookAhead()
 {
     const ClusterFile &file = m_watch.file();
-    for (int i = 0; m_hosts && file.rules->investigate && i < std::ssize(file.nodes) && m_visits.size() < MostVisits;
-         ++i) {
+    for (int i = 0;
+         m_agreements && file.rules->investigate && i < std::ssize(file.nodes) && m_visits.size() < MostVisits; ++i) {
         if (m_factsOf(TargetId{i}).reachability.failure != NetFailure::Timeout)
             continue;
         TargetState node;
@@ -92,7 +89,7 @@ void HostInspector::lookAhead()
 bool HostInspector::lookOnce()
 {
     const ClusterStatePtr state = m_watch.state();
-    if (!m_hosts || state->isPaused || state->isOffline || (state->isFirstSweep && !m_isOneRound))
+    if (!m_agreements || state->isPaused || state->isOffline || (state->isFirstSweep && !m_isOneRound))
         return false;
     const WantedCommands wanted = state->file->rules->investigate ? wantedCommands(*state) : WantedCommands();
     QStringList outdated;
@@ -154,7 +151,7 @@ void HostInspector::askHost(Visit &visit, const TargetState &node)
     QStringList names = visit.commands;
     for (QString &name : names)
         name.prepend(name == u"journal" ? "recent-"_L1 : InspectionPrefix);
-    visit.collection = m_hosts->collect(machine, names);
+    visit.collection = m_watch.hosts().collect(machine, names);
     HostCollection *collection = visit.collection.get();
     connect(collection, &HostCollection::output, this, [&visit](const HostCommand &, const QByteArray &chunk) {
         visit.output += chunk.left(MostOutput - visit.output.size());

@@ -17,7 +17,7 @@ class HostInspector final : public Inspector
 public:
     using Tell = std::function<void(const QString &node, const InspectionFact &)>;
     using FactsOf = std::function<const TargetFacts &(TargetId)>; ///< newer than the state; for lookAhead()
-    HostInspector(Watch &watch, Clock &clock, Watch::Options options, Tell tell, FactsOf factsOf = {});
+    HostInspector(Watch &watch, Clock &clock, const Watch::Options &options, Tell tell, FactsOf factsOf = {});
 
     bool lookOnce() override;
     void lookAhead() override;
@@ -51,7 +51,6 @@ private:
     bool m_isOneRound;
     Tell m_tell;
     FactsOf m_factsOf;
-    std::unique_ptr<HostAccess> m_hosts;
     std::map<QString, Visit> m_visits;
 };
 

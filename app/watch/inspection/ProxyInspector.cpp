@@ -25,7 +25,6 @@ ProxyInspector::ProxyInspector(Watch &watch, Clock &clock, const Watch::Options 
     if (!options.agreements)
         return;
     m_isAgreed = agreedCommands(*options.agreements);
-    m_hosts = std::make_unique<SshAccess>(clock, m_isAgreed, SshAccess::Options{.program = options.sshProgram});
     if (options.readsLogs && !m_isOneRound)
         connect(&watch, &Watch::stateChanged, this, &ProxyInspector::lookOnce);
 }
@@ -34,7 +33,7 @@ bool ProxyInspector::lookOnce()
 {
     const ClusterStatePtr state = m_watch.state();
     const ClusterFile &file = *state->file;
-    if (!m_hosts || m_collection || !file.hasProxy() || state->isPaused || state->isOffline ||
+    if (!m_isAgreed || m_collection || !file.hasProxy() || state->isPaused || state->isOffline ||
         (state->isFirstSweep && !m_isOneRound))
         return false;
     const HostMachine machine = proxyMachineOf(file);
@@ -52,8 +51,8 @@ bool ProxyInspector::lookOnce()
     Milliseconds pause = file.interval * (symptoms != m_symptoms ? 1 : symptoms.isEmpty() ? 20 : 4);
     if (file.rules->logInterval > Milliseconds::zero())
         pause = std::min(pause, file.rules->logInterval);
-    // Frequent failed logins may get this computer banned.
-    if (m_at && m_clock.now() < *m_at + (m_outputs.isEmpty() ? std::chrono::minutes(5) : pause))
+    // Where nothing can be read, sudo may mail each refusal to root.
+    if (m_at && m_clock.now() < *m_at + (m_hasRun && m_outputs.isEmpty() ? std::chrono::minutes(5) : pause))
         return false;
     m_symptoms = symptoms;
     begin(machine);
@@ -66,10 +65,11 @@ void ProxyInspector::begin(const HostMachine &machine)
     m_output.clear();
     m_outputs.clear();
     m_reason.clear();
+    m_hasRun = false;
     QStringList names;
     for (const HostCommand &command : inspectionCommands(machine))
         names << command.name;
-    m_collection = m_hosts->collect(machine, names);
+    m_collection = m_watch.hosts().collect(machine, names);
     connect(m_collection.get(), &HostCollection::output, this,
             [this](const HostCommand &, const QByteArray &chunk) { m_output += chunk; });
     connect(m_collection.get(), &HostCollection::ended, this,
@@ -78,6 +78,7 @@ void ProxyInspector::begin(const HostMachine &machine)
                     m_outputs.insert(command.name.mid(InspectionPrefix.size()), m_output);
                 else
                     m_reason = outcome.reason;
+                m_hasRun = m_hasRun || outcome.exitStatus;
                 m_output.clear();
             });
     connect(m_collection.get(), &HostCollection::finished, this, [this] { m_end->startAt(m_clock.now()); });

@@ -24,7 +24,6 @@ private:
     bool m_isOneRound;
     HostInspector::Tell m_tell;
     std::function<bool(const HostMachine &, const HostCommand &)> m_isAgreed;
-    std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<HostCollection> m_collection; ///< while it is under way
     std::unique_ptr<Timer> m_end;
 
@@ -34,6 +33,7 @@ private:
     QByteArray m_output;
     QMap<QString, QByteArray> m_outputs;
     QString m_reason;
+    bool m_hasRun = false; ///< a command has run to its end
 };
 
 } // namespace rollcall

@@ -14,8 +14,8 @@ using namespace std::chrono_literals;
 
 namespace rollcall {
 
-SettingsInspector::SettingsInspector(Watch &watch, Clock &clock, const Watch::Options &options, Tell tell,
-                                     std::function<void()> done)
+SettingsInspector::SettingsInspector(Watch &watch, HostAccess &hosts, Clock &clock, const Watch::Options &options,
+                                     Tell tell, std::function<void()> done)
     : m_watch(watch),
       m_clock(clock),
       m_isOneRound(options.isOneRound),
@@ -23,7 +23,7 @@ SettingsInspector::SettingsInspector(Watch &watch, Clock &clock, const Watch::Op
       m_tell(std::move(tell)),
       m_done(std::move(done)),
       m_isAgreed(options.agreements && !options.filter ? agreedCommands(*options.agreements) : nullptr),
-      m_hosts(clock, m_isAgreed, {.program = options.sshProgram}),
+      m_hosts(hosts),
       m_timer(clock.makeTimer([this] { tick(); }))
 {}
 
@@ -98,9 +98,8 @@ void SettingsInspector::finish()
     for (const auto &[node, each] : std::exchange(m_visits, {})) {
         const FileSettings settings = each.result.value_or(
             readHostSettings(each.collection->machine(), {.reason = u"no answer in time"_s}, {}, m_redaction));
-        // Failed logins may get this computer banned, and sudo may mail each refusal to root.
-        if (!settings.isRead)
-            m_notBefore[node] = m_readAt + (settings.byHand.isEmpty() ? 5min : std::chrono::minutes(24h));
+        if (!settings.byHand.isEmpty()) // sudo may mail each refusal to root
+            m_notBefore[node] = m_readAt + 24h;
         m_told[node] = settings;
         m_tell(node, {SettingsTopic, settings.toJson()});
     }

@@ -18,7 +18,8 @@ class SettingsInspector final : public QObject
 public:
     using Tell = std::function<void(const QString &node, const InspectionFact &)>;
 
-    SettingsInspector(Watch &watch, Clock &clock, const Watch::Options &options, Tell tell, std::function<void()> done);
+    SettingsInspector(Watch &watch, HostAccess &hosts, Clock &clock, const Watch::Options &options, Tell tell,
+                      std::function<void()> done);
 
     /// Also where it failed recently.
     void readNow();
@@ -48,7 +49,7 @@ private:
     Tell m_tell;
     std::function<void()> m_done;
     SshAccess::IsAgreed m_isAgreed;
-    SshAccess m_hosts;
+    HostAccess &m_hosts;
     Redaction m_redaction;
     std::map<QString, Visit> m_visits;
     std::map<QString, FileSettings> m_told;

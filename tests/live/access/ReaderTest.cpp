@@ -131,10 +131,10 @@ server { listen 127.0.0.1:@PORT@; location / { proxy_pass http://@NODE@; } } })"
         if (!m_reader) {
             if (m_isAgreed)
                 m_agreements.agreeForThisRun(hostAgreementsFor(m_cluster));
-            m_reader = new AccessLogReader(
-                make(m_cluster), m_clock,
-                {.sshProgram = m_sshd.wrapper(filled("echo >>@DIR@/logins")), .agreements = &m_agreements},
-                [this](const QString &, const InspectionFact &fact) { m_told = fact.result; });
+            m_reader =
+                new AccessLogReader(make(m_cluster, {.sshProgram = m_sshd.wrapper(filled("echo >>@DIR@/logins"))}),
+                                    m_clock, {.agreements = &m_agreements},
+                                    [this](const QString &, const InspectionFact &fact) { m_told = fact.result; });
         }
         m_told = {};
         m_reader->readNow();

@@ -60,17 +60,20 @@ protected:
 
 } // namespace
 
-TEST_F(StuckSsh, GetsFewConnectionsAtATime)
+TEST_F(StuckSsh, TakesOnePlaceForEachMachine)
 {
     for (int i = 0; i < 4; ++i)
         start(u"mm@app1"_s);
-    start(u"mm@app2"_s);
-    ASSERT_TRUE(waitFor([this] { return started().size() >= 3; }));
-    EXPECT_EQ(started().filter(u"mm@app1"_s).size(), 2);
-    m_clock.advance(31s); // the two give up, and the next two begin
-    ASSERT_TRUE(waitFor([this] { return started().size() >= 5; }));
-    EXPECT_EQ(m_reasons.size(), 3);
-    EXPECT_EQ(m_reasons.filter(u"no login within 30 s"_s).size(), 3);
+    for (int i = 2; i <= 7; ++i)
+        start(u"mm@app%1"_s.arg(i));
+    ASSERT_TRUE(waitFor([this] { return started().size() >= 6; }));
+    EXPECT_EQ(started().filter(u"mm@app1"_s).size(), 1);
+    EXPECT_EQ(started().filter(u"mm@app7"_s).size(), 0);
+    m_clock.advance(31s); // the six give up, and so do those who wait for the same machine
+    ASSERT_TRUE(waitFor([this] { return started().size() >= 7 && m_reasons.size() >= 9; }));
+    EXPECT_EQ(started().filter(u"mm@app7"_s).size(), 1);
+    EXPECT_EQ(m_reasons.filter(u"no login within 30 s"_s).size(), 9);
+    m_access.reset();
     m_collections.clear(); // ends what is still running
 }
 
