@@ -431,6 +431,9 @@ Result<void> DemoCluster::upgrade(const QString &node, const QString &version)
     Result<void> done = d->checkManaged(node);
     if (done)
         done = d->managed()->upgrade(node, version);
+    // This fault is the program that has just been replaced.
+    if (const QString fault = u"version-mismatch"_s; done && d->scenery->has(fault, node))
+        done = mend(fault, node);
     if (done)
         Q_EMIT nodesChanged();
     return done;

@@ -432,7 +432,7 @@ void DemoNode::add(Trouble trouble)
 {
     m_traffic.catchUp();
     if (trouble >= Trouble::VersionBreaksUploads && trouble <= Trouble::VersionLeaks) {
-        m_ofNewVersion.push_back(trouble);
+        m_ofNewVersion.insert(trouble);
         return followVersion();
     }
     if (!m_troubles.emplace(trouble, m_world.clock.now()).second)
@@ -458,7 +458,7 @@ void DemoNode::add(Trouble trouble)
 void DemoNode::remove(Trouble trouble)
 {
     m_traffic.catchUp();
-    std::erase(m_ofNewVersion, trouble);
+    m_ofNewVersion.erase(trouble);
     if (trouble == Trouble::GossipSuspect)
         m_layer.setIncarnation(m_layer.incarnation());
     const auto ended = m_troubles.extract(trouble);
@@ -469,7 +469,7 @@ void DemoNode::remove(Trouble trouble)
         m_life.recover();
     } else if (trouble == Trouble::GoroutineLeak) {
         m_figures.setLeaking(std::nullopt);
-    } else if (trouble == Trouble::VersionMismatch) {
+    } else if (trouble == Trouble::VersionMismatch && isUp()) {
         newLife(25min);
     } else if (trouble == Trouble::GossipSilent) {
         reopenGossip();

@@ -21,6 +21,7 @@
 #include <QString>
 #include <map>
 #include <optional>
+#include <set>
 
 namespace rollcall::demo {
 
@@ -70,6 +71,8 @@ public:
     bool listen();
 
     bool has(Trouble trouble) const { return m_troubles.contains(trouble); }
+    /// Also one that sleeps until the node runs another version.
+    bool isGiven(Trouble trouble) const { return has(trouble) || m_ofNewVersion.contains(trouble); }
     bool isRealistic() const { return m_world.isRealistic; }
     bool lacksLicence() const { return m_world.isFree || has(Trouble::LicenceMissing); }
     bool lacksDatabase() const { return has(Trouble::DatabaseUnhealthy) || has(Trouble::PrimaryDown); }
@@ -141,7 +144,7 @@ private:
 
     SharedState &m_world;
     int m_index;
-    std::vector<Trouble> m_ofNewVersion;
+    std::set<Trouble> m_ofNewVersion;
     QString m_name;
     QByteArray m_hostname;
     QByteArray m_clusterId;

@@ -248,7 +248,7 @@ public:
     {
         const std::optional<Trouble> trouble = troubleNamed(fault);
         const DemoNode *node = find(name);
-        return node ? trouble && node->has(*trouble) : m_database.has(fault) && canHave(fault, name);
+        return node ? trouble && node->isGiven(*trouble) : m_database.has(fault) && canHave(fault, name);
     }
 
     void set(const QString &fault, const QString &name, bool isOn) override

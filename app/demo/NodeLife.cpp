@@ -19,7 +19,7 @@ NodeState NodeLife::state() const
     return {.name = m_node.name(),
             .process = m_process,
             .isDrained = m_isDrained,
-            .installed = QString::fromLatin1(m_installed.version()),
+            .installed = QString::fromLatin1(installed().version()),
             .running = isRunning ? QString::fromLatin1(m_node.version()) : QString(),
             .hasPendingFile = isRunning && m_node.config().isFilePending()};
 }
@@ -86,7 +86,13 @@ void NodeLife::start()
 
 void NodeLife::install(const Release &release)
 {
-    m_replaced = std::exchange(m_installed, release);
+    m_replaced = installed();
+    m_installed = release;
+}
+
+Release NodeLife::installed() const
+{
+    return m_node.has(Trouble::VersionMismatch) ? m_installed.neighbour() : m_installed;
 }
 
 void NodeLife::beginStart()

@@ -40,6 +40,7 @@ public:
     std::optional<TimePoint> saidGoodbyeAt() const { return m_saidGoodbyeAt; }
 
 private:
+    Release installed() const;
     bool failsToStart() const;
     void writeJournal(bool hasFailed) const;
     void beginStart();

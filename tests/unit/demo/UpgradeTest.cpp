@@ -155,6 +155,34 @@ TEST_F(UpgradeTest, PeersHoldAStoppedNodeForLeftAndForgetIt)
     EXPECT_EQ(states(), (std::multiset<int>{0, 0}));
 }
 
+TEST_F(UpgradeTest, AFaultThatWaitsForTheNewVersionIsListedAndMended)
+{
+    make();
+    for (const QString &fault : {u"new-version-breaks-uploads"_s, u"new-version-slows-posts"_s, u"new-version-leaks"_s})
+        ASSERT_TRUE(cluster->inject(fault));
+    EXPECT_EQ(cluster->activeFaults().size(), 9);
+    ASSERT_TRUE(cluster->mend());
+    replace(u"node1"_s, u"11.7.9"_s);
+    EXPECT_EQ(runs(1), "11.7.9");
+    EXPECT_EQ(cluster->activeFaults(), QStringList());
+}
+
+TEST_F(UpgradeTest, InstallingReplacesAnotherVersionInEveryProduct)
+{
+    for (const QString &product : {u"mattermost"_s, u"gitlab"_s}) {
+        DemoCluster other({.product = product, .clock = &clock});
+        ASSERT_TRUE(other.start());
+        const DemoCluster::NodeState usual = other.nodeStates().at(1);
+        ASSERT_TRUE(other.inject(u"version-mismatch"_s, usual.name));
+        ASSERT_TRUE(other.perform(Task::Stop, usual.name));
+        ASSERT_TRUE(other.upgrade(usual.name, usual.installed));
+        ASSERT_TRUE(other.perform(Task::Start, usual.name));
+        clock.advance(1min);
+        EXPECT_EQ(other.nodeStates().at(1), usual);
+        EXPECT_EQ(other.activeFaults(), QStringList());
+    }
+}
+
 TEST_F(UpgradeTest, ARollingUpgradeGoesNodeByNode)
 {
     make();
