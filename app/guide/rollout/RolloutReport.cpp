@@ -32,6 +32,18 @@ struct Span
     Milliseconds length{0};
     bool isOver = true;
 };
+/// Since when the step has seen the node healthy; invalid: it has not. Its other conditions may take far longer.
+QDateTime healthySince(const RolloutState &state, const ProcedureStep &step, const QString &node)
+{
+    for (const Gate &gate : step.exit) {
+        const auto memory = state.gates.find(gate.id);
+        if (gate.kind == GateKind::Healthy && gate.nodes.contains(node) && memory != state.gates.end() &&
+            memory->second.verdict == GateResult::Verdict::Holds)
+            return memory->second.since;
+    }
+    return {};
+}
+
 /// How long a node was stopped, or out of the proxy.
 Span lengthOf(const RolloutState &state, const QDateTime &utc, const QString &node, bool isDown)
 {
@@ -53,7 +65,10 @@ Span lengthOf(const RolloutState &state, const QDateTime &utc, const QString &no
                                                               : state.times[first].doneAt;
         if (!from.isValid())
             continue;
-        const QDateTime to = state.times[i].doneAt;
+        QDateTime to = state.times[i].doneAt;
+        const QDateTime upAt = isDown ? healthySince(state, steps[i], node) : QDateTime();
+        if (upAt.isValid() && upAt >= from && (!to.isValid() || upAt < to))
+            to = upAt;
         span.isOver = span.isOver && to.isValid();
         span.length += Milliseconds(from.msecsTo(to.isValid() ? to : utc));
     }

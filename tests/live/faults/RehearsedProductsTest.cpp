@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whole procedures on the built-in products other than Mattermost.
+// Whole procedures on the built-in products.
 #include "WatchedDemo.h"
 #include "commands/DemoConsole.h"
 #include "commands/GuideFollow.h"
 #include "guide/plan/Preparation.h"
 #include "guide/procedure/Rehearsal.h"
+#include "guide/rollout/RolloutReport.h"
 
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
@@ -145,6 +146,36 @@ TEST_F(RehearsedProduct, GitLabIsUpgradedWithItsServices)
         EXPECT_TRUE(prints("] Upgrade sidekiq1", 0s));
         EXPECT_FALSE(prints("\n! ", 0s));
     }
+}
+
+TEST_F(RehearsedProduct, ANodeOnAnotherVersionIsBroughtToThatOfTheOthers)
+{
+    site = std::make_unique<WatchedDemo>(realisticDemo(), false);
+    const QString version = DemoCluster::supportedRelease();
+    ASSERT_TRUE(site->demo.inject(u"version-mismatch"_s, u"node2"_s));
+    site->runUntil(20s, [] { return false; });
+    begin(plan(version, u"upgrade"_s));
+    ASSERT_TRUE(prints("   complete"));
+    EXPECT_EQ(site->demo.nodeStates().at(1).running, version);
+    EXPECT_EQ(site->demo.activeFaults(), QStringList());
+}
+
+TEST_F(RehearsedProduct, ANodeThatServesTheWrongVersionIsNotCountedAsStopped)
+{
+    site = std::make_unique<WatchedDemo>(realisticDemo(), false);
+    ASSERT_TRUE(site->demo.injectAll({u"version-mismatch:node2"_s, u"old-version-stays:node2"_s}));
+    site->runUntil(20s, [] { return false; });
+    const QString before = site->demo.nodeStates().at(1).running;
+    begin(plan(DemoCluster::supportedRelease(), u"upgrade"_s));
+    ASSERT_TRUE(prints("] Start Mattermost"));
+    site->runUntil(2min, [] { return false; });
+    EXPECT_EQ(site->demo.nodeStates().at(1).running, before);
+    const std::vector<NodeAbsence> absences = absencesOf(guide->rollout()->state(), site->clock.utc());
+    ASSERT_EQ(absences.size(), 1U);
+    EXPECT_GT(absences[0].down, 0s);
+    EXPECT_LT(absences[0].down, 30s);
+    EXPECT_GT(absences[0].outOfProxy, 2min);
+    EXPECT_FALSE(absences[0].isOver);
 }
 
 TEST_F(RehearsedProduct, EveryOneRestarts)
