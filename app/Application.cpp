@@ -34,10 +34,10 @@
 #include "ui/models/GuideSessions.h"
 #include "ui/models/SavedSession.h"
 #include "ui/models/WatchedClusters.h"
+#include "ui/models/WindowRehearsal.h"
 #include "ui/models/Words.h"
 #include "ui/pages/SettingsPage.h"
 #include "ui/shell/Shell.h"
-#include "watch/RehearsalClient.h"
 #include "watch/Watches.h"
 
 #include <QApplication>
@@ -105,7 +105,7 @@ struct Application::Private
     std::unique_ptr<SecretStore> environment = makeEnvironmentStore();
     std::unique_ptr<SecretStore> files = makeFileStore();
     std::unique_ptr<DemoCluster> demo;          ///< with `rehearsal` it serves nothing, but knows the faults
-    std::unique_ptr<RehearsalClient> rehearsal; ///< null: the built-in cluster runs in this process
+    std::unique_ptr<WindowRehearsal> rehearsal; ///< null: the built-in cluster runs in this process
     QString demoProduct;                        ///< what it speaks
     QString demoRelease;                        ///< of Mattermost, at its start; empty: the usual one
     QStringList pendingFaults;                  ///< of `--fault`, until the built-in cluster runs
@@ -220,21 +220,19 @@ void Application::Private::serveDemo()
 /// `isStarted`: starts one if none runs.
 void Application::Private::joinRehearsal(const QString &release, bool isStarted)
 {
-    const RehearsalClient::Options options{
-        .arguments = {u"--realistic"_s}, .release = release, .product = u"mattermost"_s};
-    rehearsal = std::make_unique<RehearsalClient>(clock, options);
-    QObject::connect(rehearsal.get(), &RehearsalClient::opened, &context, [this] {
-        constexpr qint64 Largest = qint64{1024} * 1024;
-        const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
+    rehearsal = std::make_unique<WindowRehearsal>(clock, guide, release);
+    QObject::connect(rehearsal.get(), &WindowRehearsal::ready, &context, [this](const QByteArray &file) {
         settings.setValue(RehearsalKey, true);
-        watchDemo(file ? file.value() : QByteArray(),
-                  QT_TRANSLATE_NOOP("Application",
-                                    "This is a demonstration with a made-up past. Break something in the "
-                                    "Faults menu, or rehearse an upgrade in the Guide."));
+        watchDemo(file, QT_TRANSLATE_NOOP("Application",
+                                          "This is a demonstration with a made-up past. Break something in the "
+                                          "Faults menu, or rehearse an upgrade in the Guide."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
         rehearsal.get(), &RehearsalClient::failed, &context, [this](const Error &error) { rehearsalFailed(error); },
+        Qt::QueuedConnection);
+    QObject::connect(
+        rehearsal.get(), &WindowRehearsal::abandoned, &context, [this] { changeDemo(demoProduct, demoRelease); },
         Qt::QueuedConnection);
     if (isStarted)
         rehearsal->open();

@@ -48,8 +48,11 @@ Result<void> RehearsalServer::start()
     if (!lock)
         return Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.lockFile(), lock.error().message)};
     m_lock = std::move(lock).value();
-    if (const auto nodes = m_cluster.nodeStates(); !nodes.empty())
-        m_release = nodes.front().installed;
+    for (const DemoCluster::NodeState &node : m_cluster.nodeStates()) {
+        if (m_release.isEmpty() && !m_cluster.activeFaults().contains(QString(u"version-mismatch:"_s + node.name)))
+            m_release = node.installed;
+    }
+    m_isChanged = false;
     if (const Result<void> saved = savePrivateFile(m_place.clusterFile(), m_cluster.clusterFile()); !saved)
         return Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.clusterFile(), saved.error().message)};
     // Whoever held the lock before left its socket behind if it was killed.
@@ -128,15 +131,13 @@ void RehearsalServer::send(QLocalSocket &socket, const QJsonObject &object)
 
 QJsonObject RehearsalServer::greeting() const
 {
-    return {{u"version"_s, ProtocolVersion},
-            {u"release"_s, m_release},
-            {u"product"_s, m_cluster.product()},
-            {u"clusterFile"_s, m_place.clusterFile()},
-            {u"state"_s, m_console.state()}};
+    return {{u"version"_s, ProtocolVersion},           {u"release"_s, m_release},   {u"product"_s, m_cluster.product()},
+            {u"clusterFile"_s, m_place.clusterFile()}, {u"changed"_s, m_isChanged}, {u"state"_s, m_console.state()}};
 }
 
 void RehearsalServer::tellState()
 {
+    m_isChanged = true;
     const QJsonObject now = greeting();
     if (std::exchange(m_told, now) == now)
         return;

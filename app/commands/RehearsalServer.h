@@ -16,7 +16,7 @@ namespace rollcall {
 
 /// Opens a demonstration to other programs of the same user, so that it outlives the one that started it. Each
 /// connection to its socket sends the lines that standard input takes. Back come JSON objects, one a line: first and
-/// after each change `{"version":1,"clusterFile":PATH,"state":{…}}`, and for each line sent
+/// after each change `{"version":1,"clusterFile":PATH,"changed":true|false,"state":{…}}`, and for each line sent
 /// `{"ok":true|false,"answer":TEXT}`. Besides, `leave` ends the demonstration if nobody else takes part.
 class RehearsalServer : public QObject
 {
@@ -62,6 +62,7 @@ private:
     QLocalServer m_server;
     QList<QLocalSocket *> m_sockets;
     QJsonObject m_told;
+    bool m_isChanged = false; ///< a node or a fault, since it began to serve
     bool m_isOwned = true;
     std::unique_ptr<FileLock> m_lock;
 };

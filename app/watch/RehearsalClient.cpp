@@ -56,11 +56,21 @@ void RehearsalClient::join()
     begin(Absence::IsAnError);
 }
 
+void RehearsalClient::renew()
+{
+    if (!std::exchange(m_isOpen, false))
+        return;
+    begin(Absence::IsStarted);
+    m_isRenewing = true;
+    replaceOther({});
+}
+
 void RehearsalClient::begin(Absence absence)
 {
     if (m_isOpen || m_isSought)
         return;
     m_isSought = true;
+    m_isRenewing = false;
     m_absence = absence;
     m_attemptsLeft = MostAttempts;
     m_timer->startAt(m_clock.now());
@@ -206,6 +216,11 @@ bool RehearsalClient::take(const QJsonObject &object)
     if (m_isSought && m_absence != Absence::IsAnError && !m_options.release.isEmpty() &&
         m_release != m_options.release) {
         replaceOther(u"version "_s + m_release);
+        return true;
+    }
+    m_isChanged = object["changed"_L1].toBool();
+    if (m_isSought && m_isRenewing && m_isChanged && m_absence == Absence::IsStarted && m_attemptsLeft > 0) {
+        replaceOther({});
         return true;
     }
     m_clusterFile = object["clusterFile"_L1].toString();

@@ -62,12 +62,16 @@ public:
     /// Finds the running one only. `rehearsal.none`: there is none.
     void join();
     bool isOpen() const { return m_isOpen; }
+    /// Replaces the open one with a new one, unless somebody else takes part in it. Ends like open().
+    void renew();
 
     /// Valid while it is open.
     const QString &clusterFile() const { return m_clusterFile; }
     const std::vector<Node> &nodes() const { return m_nodes; }
     /// The version of Mattermost that it began with. Its nodes may have been upgraded since.
     const QString &release() const { return m_release; }
+    /// Whether anything has been done to it since it began.
+    bool isChanged() const { return m_isChanged; }
     /// `fault:node` for each in force.
     const QStringList &faults() const { return m_faults; }
 
@@ -106,6 +110,8 @@ private:
     Absence m_absence = Absence::IsAnError;
     bool m_isSought = false;
     bool m_isOpen = false;
+    bool m_isChanged = false;
+    bool m_isRenewing = false;
     int m_attemptsLeft = 0; ///< to get past a rehearsal that is ending, or should end
     QString m_clusterFile;
     QString m_release;

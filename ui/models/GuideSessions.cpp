@@ -82,16 +82,25 @@ GuideSessions::GuideSessions(OpenClusters &clusters, Clock &clock, Places places
 
 GuideSessions::~GuideSessions() = default;
 
-void GuideSessions::search()
+void GuideSessions::search(std::function<void()> done)
 {
     using Found = std::pair<std::vector<Interrupted>, std::vector<PastRollback>>;
     runInBackground<Found>(
         this, [folder = m_places.journals] { return Found(interruptedIn(folder), pastRollbacksIn(folder)); },
-        [this](Found &&found) {
+        [this, done = std::move(done)](Found &&found) {
             std::tie(m_interrupted, m_rollbacks) = std::move(found);
             m_isSearched = true;
             announceAll();
+            if (done)
+                done();
         });
+}
+
+void GuideSessions::findInterrupted(const ClusterFile &file, std::function<void(bool)> done)
+{
+    search([this, file, done = std::move(done)] {
+        done(std::ranges::any_of(m_interrupted, [&file](const Interrupted &each) { return fits(*each.plan, file); }));
+    });
 }
 
 void GuideSessions::announceAll()
@@ -164,8 +173,14 @@ Result<void> GuideSessions::setAside(const QString &journal)
 {
     if (!QFile::rename(journal, journal + u".aside"_s))
         return Error{u"journal.unwritable"_s, tr("%1 cannot be renamed.").arg(journal)};
+    const bool isRehearsed = std::ranges::any_of(m_clusters.keys(), [&](ClusterKey cluster) {
+        const Interrupted *offered = interrupted(cluster);
+        return isRehearsal(cluster) && offered && offered->journal == journal;
+    });
     forget(journal);
     announceAll();
+    if (isRehearsed)
+        Q_EMIT rehearsalSetAside();
     return {};
 }
 

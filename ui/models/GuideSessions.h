@@ -54,6 +54,8 @@ public:
     GuideSession *of(ClusterKey cluster) const;
     /// The latest interrupted procedure of a cluster with this name and these nodes. Null: none, or one is in progress.
     const Interrupted *interrupted(ClusterKey cluster) const;
+    /// Searches the journals anew, and tells whether this cluster has an interrupted procedure. It need not be open.
+    void findInterrupted(const ClusterFile &file, std::function<void(bool isFound)> done);
     /// Whether the journals have been searched.
     bool isSearched() const { return m_isSearched; }
 
@@ -91,9 +93,11 @@ public:
 Q_SIGNALS:
     /// The cluster's procedure began, changed or was closed, or an interrupted one was found or set aside.
     void changed(rollcall::ClusterKey cluster);
+    /// The built-in cluster's interrupted procedure will not be continued.
+    void rehearsalSetAside();
 
 private:
-    void search();
+    void search(std::function<void()> done = {});
     Result<void> open(ClusterKey cluster, RolloutSession::Options options);
     void forget(const QString &journal);
     void announceAll();

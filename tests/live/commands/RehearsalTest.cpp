@@ -82,6 +82,47 @@ TEST_F(LiveRehearsal, IsStartedOnceAndFoundAgain)
     EXPECT_EQ(failures, QStringList{u"rehearsal.none"_s});
 }
 
+TEST_F(LiveRehearsal, IsRenewedUnlessSomebodyElseTakesPart)
+{
+    const auto own = client(true);
+    auto other = client(false);
+    EXPECT_FALSE(own->isChanged());
+    say(*own, u"stop proxy"_s);
+    own->renew();
+    ASSERT_TRUE(waitUntil([&] { return own->isOpen(); }));
+    EXPECT_TRUE(own->isChanged() && other->isOpen());
+    other.reset();
+    own->renew();
+    ASSERT_TRUE(waitUntil([&] { return own->isOpen(); }));
+    EXPECT_FALSE(own->isChanged());
+    EXPECT_EQ(say(*own, u"status"_s), u"no faults"_s);
+    EXPECT_EQ(failures, QStringList());
+}
+
+TEST_F(LiveRehearsal, TheWindowStartsItHealthyIfNoProcedureIsLeftToContinue)
+{
+    auto crashed = client(true);
+    for (const QString &line : {u"stop node1"_s, u"stop node2"_s, u"fault node-crash:node3"_s})
+        say(*crashed, line);
+    const auto served = [path = crashed->clusterFile()] {
+        QFile file(path);
+        return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    const QByteArray leftover = served();
+    crashed.reset();
+    const QTemporaryDir home;
+    const Program window({u"--demo"_s},
+                         {u"QT_QPA_PLATFORM=offscreen"_s, u"HOME="_s + home.path(), u"XDG_CONFIG_HOME="_s + home.path(),
+                          u"XDG_DATA_HOME="_s + home.path(), u"XDG_STATE_HOME="_s + home.path(),
+                          u"DBUS_SESSION_BUS_ADDRESS=unix:path="_s + home.filePath(u"none"_s)});
+    // Joining earlier would keep the old one alive.
+    ASSERT_TRUE(waitUntil([&] {
+        const QByteArray now = served();
+        return !now.isEmpty() && now != leftover && QFile::exists(RehearsalPlace::usual().socket());
+    })) << window.errors.toStdString();
+    EXPECT_EQ(say(*client(false), u"status"_s), u"no faults"_s);
+}
+
 TEST_F(LiveRehearsal, RunsTheProductThatWasAskedFor)
 {
     client(true); // it lingers

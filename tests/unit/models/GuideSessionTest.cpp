@@ -129,6 +129,28 @@ TEST(GuideSessionTest, AnInterruptedProcedureIsOfferedForItsOwnClusterAndUntilIt
     EXPECT_EQ(cluster.guide->interrupted(cluster.key), nullptr);
 }
 
+TEST(GuideSessionTest, TheBuiltInClusterLearnsThatNothingIsLeftToContinue)
+{
+    for (const bool isBuiltIn : {false, true}) {
+        GuidedCluster cluster;
+        cluster.isBuiltIn = isBuiltIn;
+        const auto isInterrupted = [&cluster] {
+            std::optional<bool> found;
+            cluster.guide->findInterrupted(cluster.bench.cluster.bench.file, [&found](bool is) { found = is; });
+            EXPECT_TRUE(waitFor([&found] { return found.has_value(); }));
+            return found == true;
+        };
+        cluster.start();
+        cluster.makeGuide();
+        ASSERT_TRUE(isInterrupted());
+        int told = 0;
+        QObject::connect(cluster.guide.get(), &GuideSessions::rehearsalSetAside, [&told] { ++told; });
+        ASSERT_TRUE(cluster.guide->setAside(QString(cluster.guide->interrupted(cluster.key)->journal)));
+        EXPECT_EQ(told, isBuiltIn ? 1 : 0);
+        EXPECT_FALSE(isInterrupted());
+    }
+}
+
 TEST(GuideSessionTest, ClosingTheClusterInterruptsItsProcedure)
 {
     GuidedCluster cluster;
