@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/Installation.h"
+
 #include <QMap>
 #include <QString>
 #include <limits>
@@ -53,6 +55,7 @@ struct HostFacts
     std::vector<HostDisk> disks;
     std::vector<HostListener> listeners;
     std::vector<int> askedPorts; ///< ports that `ss` was asked about: without a listener they are closed
+    Installation installation;
 
     /// The file system that contains `path`, or null if unknown.
     const HostDisk *diskOf(const QString &path) const;

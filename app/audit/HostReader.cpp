@@ -90,10 +90,11 @@ bool HostReader::take(const QString &line)
     const QString text = line.trimmed();
     if (text.isEmpty())
         return false;
-    if (takeDisk(text))
+    if (!text.startsWith("Site."_L1) && takeDisk(text))
         return true;
     m_columns.clear(); // the table has ended
-    return takeProperty(text) || takeLimit(text) || takeKernelValue(text) || takeColon(text) || takeListener(text);
+    return m_facts.installation.take(text) || takeProperty(text) || takeLimit(text) || takeKernelValue(text) ||
+           takeColon(text) || takeListener(text);
 }
 
 bool HostReader::takeProperty(const QString &line)

@@ -3,9 +3,11 @@
 #include "host/HostCommand.h"
 
 #include "base/ShellQuoting.h"
+#include "cluster/BuiltInData.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
 
+#include <QJsonArray>
 #include <QStringList>
 
 namespace rollcall {
@@ -176,6 +178,19 @@ void addSettingsFile(CommandList &list, const QString &path, const Operations &s
     command.isAddition = true;
 }
 
+void addInstallation(CommandList &list, const HostMachine &machine, const Operations &service)
+{
+    static const QJsonArray rows = builtInData(u"hosts"_s).front().second[u"commands"].toArray();
+    for (const QJsonValue row : rows) {
+        if (!row[u"products"].toArray().contains(machine.product) ||
+            !row[u"installations"].toArray().contains(installationOf(machine.install)))
+            continue;
+        HostCommand &command = list.add(InstallationPrefix + row[u"name"].toString(), row[u"purpose"].toString(),
+                                        service.expanded(row[u"run"].toString()));
+        command.isForAudit = command.isOptional = command.isAddition = true;
+    }
+}
+
 std::vector<HostCommand> proxyInspection(const HostMachine &machine)
 {
     CommandList list(machine);
@@ -246,6 +261,7 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
             list.add(u"tcp-memory"_s, u"the kernel's memory for TCP"_s, u"sysctl -e net.ipv4.tcp_mem"_s);
         command.isForAudit = command.isOptional = command.isAddition = true;
     }
+    addInstallation(list, machine, service);
     return list.take();
 }
 

@@ -52,6 +52,8 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine);
 /// The one among them that prints the product's settings file, secrets included. It also runs by itself.
 inline constexpr QLatin1StringView SettingsCommand{"settings"};
 inline constexpr qint64 MostSettingsBytes = 1'000'000;
+/// The beginning of the names of those that read how the product is installed.
+inline constexpr QLatin1StringView InstallationPrefix{"installed-"};
 /// The short ends of its logs, which are also read without anybody asking. Their `shown` says so.
 std::vector<HostCommand> tailCommands(const HostMachine &machine);
 /// The one among them that reads farther back, for when the end of the journal is all stack dump.

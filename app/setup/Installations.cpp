@@ -13,9 +13,9 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-std::vector<Installation> installationsIn(const QByteArray &json, const QString &context)
+std::vector<KubernetesInstallation> installationsIn(const QByteArray &json, const QString &context)
 {
-    std::vector<Installation> found;
+    std::vector<KubernetesInstallation> found;
     for (const QJsonValue each : QJsonDocument::fromJson(json)[u"items"].toArray()) {
         const QJsonObject labels = each[u"spec"][u"selector"][u"matchLabels"].toObject();
         QStringList terms;

@@ -9,7 +9,7 @@
 
 namespace rollcall {
 
-struct Installation
+struct KubernetesInstallation
 {
     QString name;
     QString image;
@@ -17,13 +17,13 @@ struct Installation
 };
 
 /// The Mattermost servers in a list of Deployments.
-std::vector<Installation> installationsIn(const QByteArray &json, const QString &context);
+std::vector<KubernetesInstallation> installationsIn(const QByteArray &json, const QString &context);
 
 /// One call of kubectl that looks for them. Destroying it ends the call.
 class InstallationSearch final : public QObject
 {
 public:
-    using Done = std::function<void(const Result<std::vector<Installation>> &)>;
+    using Done = std::function<void(const Result<std::vector<KubernetesInstallation>> &)>;
     /// `space` empty: in all namespaces. `done` runs from the event loop.
     InstallationSearch(const QString &context, const QString &space, const Done &done);
     ~InstallationSearch() override;

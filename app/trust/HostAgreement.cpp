@@ -28,7 +28,7 @@ Destination destinationOf(const HostMachine &machine)
 }
 
 /// These only refine what the others read. They need consent too, but are not worth a question of their own.
-std::set<QString> optionalCommands(const ClusterFile &file)
+std::set<QString> optionalCommands(const ClusterFile &file, bool needsInstallation)
 {
     std::set<QString> shown;
     for (const HostMachine &machine : machinesWithSsh(file)) {
@@ -39,7 +39,7 @@ std::set<QString> optionalCommands(const ClusterFile &file)
         for (const HostCommand &command : inspectionCommands(machine))
             shown.insert(command.shown);
         for (const HostCommand &command : hostCommands(machine)) {
-            if (command.isAddition)
+            if (command.isAddition && !(needsInstallation && command.name.startsWith(InstallationPrefix)))
                 shown.insert(command.shown);
         }
     }
@@ -131,10 +131,10 @@ std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)
     return agreements;
 }
 
-std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed)
+std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed, bool needsInstallation)
 {
     std::vector<Agreement> awaited;
-    const std::set<QString> optional = optionalCommands(file);
+    const std::set<QString> optional = optionalCommands(file, needsInstallation);
     for (const Agreement &all : hostAgreementsFor(file)) {
         QStringList commands = all.name.split(u'\n');
         commands.removeIf([&](const QString &command) { return agreed.covers({all.kind, command, all.to}); });
@@ -142,6 +142,22 @@ std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agre
             awaited.push_back({all.kind, commands.join(u'\n'), all.to});
     }
     return awaited;
+}
+
+std::vector<Agreement> installationAgreements(const ClusterFile &file)
+{
+    std::vector<Agreement> agreements;
+    for (const HostMachine &machine : machinesWithSsh(file)) {
+        QStringList lines;
+        for (const HostCommand &command : hostCommands(machine)) {
+            if (command.name.startsWith(InstallationPrefix))
+                lines.append(command.shown);
+        }
+        const Agreement agreement{Agreement::Kind::Commands, lines.join(u'\n'), destinationOf(machine)};
+        if (!lines.isEmpty() && std::ranges::count(agreements, agreement) == 0)
+            agreements.push_back(agreement);
+    }
+    return agreements;
 }
 
 } // namespace rollcall

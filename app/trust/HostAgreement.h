@@ -33,7 +33,11 @@ SshAccess::IsAgreed agreedCommands(const Agreements &agreements);
 
 /// The agreements for all nodes to which the file allows ssh, without duplicates and in file order.
 std::vector<Agreement> hostAgreementsFor(const ClusterFile &file);
-/// The same, with only the commands that still wait for consent.
-std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed);
+/// The same, with only the commands that still wait for consent. Those that read the installation are only worth a
+/// question of their own if `needsInstallation`.
+std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed,
+                                             bool needsInstallation = false);
+/// Only those for reading the installation.
+std::vector<Agreement> installationAgreements(const ClusterFile &file);
 
 } // namespace rollcall

@@ -72,7 +72,7 @@ void KubernetesDialog::search()
     speech::setStatus(*m_status, tr("Asking…"));
     m_search = std::make_unique<InstallationSearch>(
         m_contexts.value()[std::size_t(m_context->currentIndex())].name, m_space->text().trimmed(),
-        [this](const Result<std::vector<Installation>> &found) {
+        [this](const Result<std::vector<KubernetesInstallation>> &found) {
             if (!found && found.error().message.contains("cluster scope"_L1))
                 speech::setStatus(*m_status, tr("You may not look into all namespaces. Enter one."));
             else if (!found)
@@ -85,11 +85,11 @@ void KubernetesDialog::search()
         });
 }
 
-void KubernetesDialog::offer(std::vector<Installation> found)
+void KubernetesDialog::offer(std::vector<KubernetesInstallation> found)
 {
     m_list->clear();
     m_found = std::move(found);
-    for (const Installation &each : m_found)
+    for (const KubernetesInstallation &each : m_found)
         m_list->addItem(plainText(u"%1/%2 · %3"_s.arg(each.settings.space, each.name, each.image), 300));
     m_list->setCurrentRow(0);
     describeChoice();
@@ -133,7 +133,7 @@ void KubernetesDialog::followSaver()
 
 void KubernetesDialog::save(SecretVault::Place place)
 {
-    const Installation &chosen = m_found[std::size_t(m_list->currentRow())];
+    const KubernetesInstallation &chosen = m_found[std::size_t(m_list->currentRow())];
     ClusterFile file;
     file.name = isObjectName(chosen.name) ? chosen.name : file.product;
     file.kubernetes = chosen.settings;

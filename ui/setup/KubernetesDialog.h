@@ -30,7 +30,7 @@ Q_SIGNALS:
 
 private:
     void search();
-    void offer(std::vector<Installation> found);
+    void offer(std::vector<KubernetesInstallation> found);
     void describeChoice();
     void followSaver();
     void save(SecretVault::Place place);
@@ -38,7 +38,7 @@ private:
     ClusterSaver m_saver;
     QString m_folder;
     Result<std::vector<kube::Context>> m_contexts = kube::contexts();
-    std::vector<Installation> m_found;
+    std::vector<KubernetesInstallation> m_found;
     std::unique_ptr<InstallationSearch> m_search;
     QComboBox *m_context = new QComboBox;
     QLineEdit *m_space = new QLineEdit;

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/Installation.h"
+
+#include <QRegularExpression>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::size_t MostServers = 64;
+
+/// Empty unless all of it is a name. These values become parts of commands and of the cluster file.
+QString nameIn(const QString &text)
+{
+    static const QRegularExpression Name(uR"(\A\w[\w.@-]{0,127}\z)"_s);
+    return text.contains(Name) ? text : QString();
+}
+
+QString versionIn(const QString &text)
+{
+    static const QRegularExpression Number(uR"(\A(?:glibc )?(\d{1,3}(?:\.\d{1,3}){0,2})\b)"_s);
+    return Number.match(text).captured(1);
+}
+
+std::optional<qint64> sizeIn(const QString &text)
+{
+    bool isNumber = false;
+    const qint64 size = text.toUInt(&isNumber);
+    return isNumber ? std::optional(size) : std::nullopt;
+}
+
+void addServer(std::vector<Installation::Server> &servers, const QStringList &parts)
+{
+    static const QRegularExpression Program(u"\\A(/.+)/bin/[^/]+\\z"_s);
+    // A container's process is in a scope, or in the engine's own unit.
+    static const QRegularExpression Unit(uR"(\A(?!docker\.|containerd\.)(.+)\.service\z)"_s);
+    const Installation::Server server{nameIn(Unit.match(parts.value(0)).captured(1)), nameIn(parts.value(1)),
+                                      nameIn(parts.value(2)), Program.match(parts.value(3)).captured(1)};
+    if (!server.unit.isEmpty() && servers.size() < MostServers && std::ranges::count(servers, server) == 0)
+        servers.push_back(server);
+}
+
+void addContainer(std::vector<Installation::Container> &containers, const QStringList &parts)
+{
+    static const QRegularExpression Image(u"(\\A|/)mattermost(-[a-z-]*edition|-prod-app)?(:|@|\\z)"_s);
+    if (!nameIn(parts.value(0)).isEmpty() && containers.size() < MostServers)
+        containers.push_back({parts[0], parts.value(1).contains(Image) && parts.value(2) == "running"_L1,
+                              nameIn(parts.value(3)), parts.value(4).split(u',', Qt::SkipEmptyParts)});
+}
+
+} // namespace
+
+bool Installation::take(const QString &line)
+{
+    if (!line.startsWith("Site."_L1) || !line.contains(u'='))
+        return false;
+    const QString key = line.section(u'=', 0, 0).mid(5);
+    const QString value = line.section(u'=', 1);
+    const QStringList parts = value.split(u'|');
+    if (key == "program"_L1 && (value == "present"_L1 || value == "missing"_L1)) {
+        hasProgram = value == "present"_L1;
+    } else if (key == "folder"_L1) {
+        folder = value;
+    } else if (key == "package"_L1) {
+        isPackage = !value.isEmpty();
+    } else if (key == "omnibus"_L1) {
+        isOmnibus = !value.isEmpty();
+    } else if (key == "machine"_L1) {
+        arch = value == "x86_64"_L1 ? u"amd64"_s : value == "aarch64"_L1 ? u"arm64"_s : QString();
+    } else if (key == "libc"_L1) {
+        glibc = versionIn(value);
+    } else if (key == "size"_L1) {
+        programMiB = sizeIn(value);
+    } else if (key == "home"_L1) {
+        homeFreeMiB = sizeIn(value);
+    } else if (key == "server"_L1) {
+        addServer(servers, parts);
+    } else if (key == "containers"_L1) {
+        containers.emplace();
+    } else if (key == "container"_L1 && containers) {
+        addContainer(*containers, parts);
+    } else if (key == "config"_L1) {
+        isConfigInDatabase = value == "database"_L1;
+    } else if (key == "database"_L1) {
+        databaseHost = nameIn(parts.value(0));
+        databaseName = nameIn(parts.value(1));
+        databasePort = parts.value(2).toUShort();
+    } else if (key == "postgres"_L1) {
+        postgres = versionIn(parts.value(0));
+        databaseMiB = sizeIn(parts.value(1));
+    } else {
+        return key == "servers"_L1;
+    }
+    return true;
+}
+
+} // namespace rollcall
