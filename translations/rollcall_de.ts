@@ -9089,10 +9089,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Der Dump enthält die Beiträge nicht: Die Daten dieser Tabelle fehlen.</translation>
     </message>
     <message>
-        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
-        <translation>Der Dump der Datenbank {name} vom {date} enthält die Daten von {tables} Tabellen.</translation>
-    </message>
-    <message>
         <source>The checksum does not match: download the file again.</source>
         <translation>Die Prüfsumme stimmt nicht: Laden Sie die Datei noch einmal herunter.</translation>
     </message>
@@ -9521,10 +9517,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Zeigt die System Console die neuen Werte?</translation>
     </message>
     <message>
-        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
-        <translation>Herunterladen und Entpacken ändern noch nichts. Dadurch ist später jeder Server kürzer außer Betrieb.</translation>
-    </message>
-    <message>
         <source>From here on users cannot use Mattermost until the proxy runs again.</source>
         <translation>Ab hier können Benutzer Mattermost nicht benutzen, bis der Proxy wieder läuft.</translation>
     </message>
@@ -9553,10 +9545,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Mattermost {from} auf {nodes} installieren</translation>
     </message>
     <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
-        <translation>Ist alles erledigt, was die Upgrade-Hinweise für {to} vorab verlangen, und ist PostgreSQL neu genug dafür?</translation>
-    </message>
-    <message>
         <source>Is it deleted?</source>
         <translation>Ist es gelöscht?</translation>
     </message>
@@ -9583,10 +9571,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>It joins the cluster by itself, and gets no users yet.</source>
         <translation>Der neue Server tritt dem Cluster von selbst bei und bekommt noch keine Benutzer.</translation>
-    </message>
-    <message>
-        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
-        <translation>Heben Sie die Kopien der alten Version und den Dump ein paar Tage auf; der Rest wird nicht mehr gebraucht.</translation>
     </message>
     <message>
         <source>Let Mattermost on {nodes} start with the machine again.</source>
@@ -9721,14 +9705,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Nehmen Sie {nodes} aus dem Proxy.</translation>
     </message>
     <message>
-        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
-        <translation>Der erste Server mit der neuen Version ändert die Datenbank. Nur mit dem Dump lässt sich danach alles zurücknehmen.</translation>
-    </message>
-    <message>
-        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
-        <translation>Der erste Server mit der neuen Version migriert die Datenbank, bevor er seinen Port öffnet. Bis dahin lehnt er Verbindungen ab; das ist kein Fehler.</translation>
-    </message>
-    <message>
         <source>The last command names {to}.</source>
         <translation>Der letzte Befehl nennt {to}.</translation>
     </message>
@@ -9846,10 +9822,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Stop the proxy.</source>
         <translation>Stoppen Sie den Proxy.</translation>
-    </message>
-    <message>
-        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
-        <translation>Stoppen Sie {nodes} und spielen Sie die alte Konfiguration zurück. Die alte Version läuft auf dem neuen Schema, wenn alle Upgrade-Hinweise das sagen, zurück bis zum vorigen Extended Support Release.</translation>
     </message>
     <message>
         <source>This is done only when Rollcall has seen it: every server healthy, with the new configuration, seen by the others, and reached by users.</source>
@@ -11070,10 +11042,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <translation>Übergangene Prüfpunkte: {value}.</translation>
     </message>
     <message>
-        <source>The first server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
-        <translation>Der erste Server migriert vielleicht noch die Datenbank. Lesen Sie sein Log und stoppen Sie ihn nicht während einer Migration.</translation>
-    </message>
-    <message>
         <source>The service was not started, or it fails to start. Read its log, then fix the cause or roll back.</source>
         <translation>Der Dienst wurde nicht gestartet oder startet nicht. Lesen Sie sein Log und beheben Sie die Ursache oder rollen Sie zurück.</translation>
     </message>
@@ -11172,14 +11140,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>Mattermost {to} auf {nodes} installieren und starten</translation>
     </message>
     <message>
-        <source>Install {from} again on {nodes}. The package started the new version, so the database may have the new schema.</source>
-        <translation>Installieren Sie wieder {from} auf {nodes}. Das Paket hat die neue Version gestartet, daher kann die Datenbank das neue Schema haben.</translation>
-    </message>
-    <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is MySQL new enough for it?</source>
-        <translation>Ist alles erledigt, was die Upgrade-Hinweise für {to} vorab verlangen, und ist MySQL neu genug?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>Wohin der Proxy führt, ist nicht zu sehen. Hat er aufgehört, Benutzer zu {nodes} zu schicken?</translation>
     </message>
@@ -11198,10 +11158,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
     <message>
         <source>No checksum is known for this download. Does gpgv report a good signature on {nodes}?</source>
         <translation>Für diesen Download ist keine Prüfsumme bekannt. Meldet gpgv auf {nodes} eine korrekte Signatur?</translation>
-    </message>
-    <message>
-        <source>No command fails, and the last one names {to}. If it does not run, check install.arch and the version of glibc.</source>
-        <translation>Kein Befehl schlägt fehl, und der letzte nennt {to}. Läuft er nicht, prüfen Sie install.arch und die Version von glibc.</translation>
     </message>
     <message>
         <source>No output. Migrations take seconds, or minutes with many posts.</source>
@@ -11232,10 +11188,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>{from} auf {nodes} wiederherstellen</translation>
     </message>
     <message>
-        <source>Some releases need a setting, a plugin or a newer database before the first server is upgraded.</source>
-        <translation>Manche Releases brauchen vor dem Upgrade des ersten Servers eine Einstellung, ein Plugin oder eine neuere Datenbank.</translation>
-    </message>
-    <message>
         <source>Start the service on {nodes}</source>
         <translation>Dienst auf {nodes} starten</translation>
     </message>
@@ -11260,10 +11212,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>Das Paket startet den Server gleich nach der Installation. Ab dann kann die Datenbank das neue Schema haben.</translation>
     </message>
     <message>
-        <source>The version of MySQL.</source>
-        <translation>Die Version von MySQL.</translation>
-    </message>
-    <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
         <translation>Diese Befehle sind nicht erprobt: Sie folgen der Referenz von AWS. Prüfen Sie das Ergebnis in der Zielgruppe.</translation>
     </message>
@@ -11274,10 +11222,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
     <message>
         <source>This stops every part of GitLab on the node, including its database, Redis or Gitaly if they run there.</source>
         <translation>Das stoppt jeden Teil von GitLab auf dem Knoten, auch Datenbank, Redis oder Gitaly, falls sie dort laufen.</translation>
-    </message>
-    <message>
-        <source>grep lists the tables of the dump, Posts among them, and ends with &quot;Dump completed&quot;.</source>
-        <translation>grep nennt die Tabellen des Dumps, darunter Posts, und endet mit „Dump completed“.</translation>
     </message>
     <message>
         <source>nginx says that the test is successful, and the node&apos;s line is shown. If no line is shown, check proxy.site and proxyName in the cluster file.</source>
@@ -15737,14 +15681,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Konfiguration einspielen.</translation>
     </message>
     <message>
-        <source>Replace the old files, but only if the copy and the download are there.</source>
-        <translation>Alte Dateien ersetzen, sofern Kopie und Download vorhanden sind.</translation>
-    </message>
-    <message>
-        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>Zeilen, die unumkehrbare Migrationen gelöscht haben. Version 10 lehnt jedes Passwort ab, das unter Version 11 oder neuer zur Anmeldung benutzt oder gesetzt wurde; setzen Sie diese mit mmctl zurück.</translation>
-    </message>
-    <message>
         <source>Search the running server&apos;s environment.</source>
         <translation>Umgebung des laufenden Servers durchsuchen.</translation>
     </message>
@@ -15775,18 +15711,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Swap the folders and start the server.</source>
         <translation>Ordner tauschen und Server starten.</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
-        <translation>Die Datenbank läuft mit PostgreSQL {databaseVersion}; das genügt für {to}.</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}.</source>
-        <translation>Die Datenbank läuft mit PostgreSQL {databaseVersion}.</translation>
-    </message>
-    <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>Der Rückweg lässt die Datenbank unverändert. Die alte Version läuft mit einem neueren Schema, wenn jeder Upgrade-Hinweis das sagt, zurück bis zum vorigen Extended Support Release. Sonst brechen Sie ab, stoppen alle Server und spielen den Dump ein; alles seither Geschriebene geht verloren. Zeilen, die unumkehrbare Migrationen gelöscht haben, kehren nicht zurück. Version 10 lehnt jedes Passwort ab, das unter Version 11 oder neuer zur Anmeldung benutzt oder gesetzt wurde; setzen Sie diese mit mmctl zurück.</translation>
     </message>
     <message>
         <source>Unpack it.</source>
@@ -16398,10 +16322,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
         <translation>Die Zahl der betroffenen Konten. Bei 0 ist nichts zurückzusetzen.</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore listet die Tabellen des Dumps auf, darunter posts. Die letzte Zeile lautet „The whole dump was read.“</translation>
     </message>
     <message>
         <source>Some requests can fail while two versions run.</source>
@@ -18553,16 +18473,8 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Falls {to} die Daten von PostgreSQL konvertiert hat, das rückgängig machen, solange es noch installiert ist</translation>
     </message>
     <message>
-        <source>Keep a copy of the old program, unless a complete one exists.</source>
-        <translation>Altes Programm sichern, falls es noch keine vollständige Kopie gibt.</translation>
-    </message>
-    <message>
         <source>Put the old program back on {nodes}.</source>
         <translation>Stellen Sie auf {nodes} das alte Programm wieder her.</translation>
-    </message>
-    <message>
-        <source>Put the old program back, if it was copied.</source>
-        <translation>Altes Programm zurückholen, falls es kopiert wurde.</translation>
     </message>
     <message>
         <source>Remove the program from {nodes}. Its configuration, data, logs and plugins stay.</source>
@@ -18571,14 +18483,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>Start the container from the image of {from}; this check fails until you have</source>
         <translation>Den Container mit dem Image von {from} starten; bis dahin schlägt diese Prüfung fehl</translation>
-    </message>
-    <message>
-        <source>Take only the program from the download, and set its owner.</source>
-        <translation>Nur das Programm aus dem Download übernehmen und seinen Besitzer setzen.</translation>
-    </message>
-    <message>
-        <source>The old program is kept for a rollback. Configuration, data, logs and plugins are not touched.</source>
-        <translation>Das alte Programm wird zum Zurückrollen aufbewahrt. Konfiguration, Daten, Logs und Plugins bleiben unberührt.</translation>
     </message>
     <message>
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
@@ -18710,6 +18614,170 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
         <translation>Machen Sie das Konto des Tokens zum System Admin. Diese Edition bietet keine Leserolle.</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} is whole, and holds the posts.</source>
+        <translation>Der Dump der Datenbank {name} vom {date} ist vollständig und enthält die Beiträge.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether migrations deleted anything: the release data does not cover this upgrade.</source>
+        <translation>Ob Migrationen etwas gelöscht haben, ist unbekannt: Die Release-Daten decken dieses Upgrade nicht ab.</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}.</source>
+        <translation>Auf {node} gibt es keine Unit namens {service}.</translation>
+    </message>
+    <message>
+        <source>No container on {node} is the {service} that the cluster file describes.</source>
+        <translation>Auf {node} gibt es keinen Container {service}, wie ihn die Clusterdatei beschreibt.</translation>
+    </message>
+    <message>
+        <source>{node} has no program in {path}.</source>
+        <translation>Auf {node} liegt in {path} kein Programm.</translation>
+    </message>
+    <message>
+        <source>The installation on {node} is not the one that the cluster file describes.</source>
+        <translation>Die Installation auf {node} entspricht nicht der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
+        <translation>Rollcall hat die Installation auf {nodes} nicht gelesen; dazu braucht es ssh oder eine eingefügte Ausgabe. Die Schritte folgen der Clusterdatei und prüfen deren Angaben, bevor etwas gestoppt wird.</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
+        <translation>Der Platz für den Dump reicht vielleicht nicht: Die Datenbank hat {need} MB, im Home-Ordner auf {node} sind {free} MB frei.</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
+        <translation>Der Platz für die neue Version reicht vielleicht nicht: Die laufende hat {need} MB, in {path} auf {node} sind {free} MB frei.</translation>
+    </message>
+    <message>
+        <source>Correct its key install in the cluster file.</source>
+        <translation>Korrigieren Sie seinen Schlüssel install in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Give it this key in the cluster file: {correction}</source>
+        <translation>Tragen Sie für den Knoten in der Clusterdatei diesen Schlüssel ein: {correction}</translation>
+    </message>
+    <message>
+        <source>Nothing is lost.</source>
+        <translation>Es geht nichts verloren.</translation>
+    </message>
+    <message>
+        <source>Check that the old program is still there.</source>
+        <translation>Prüfen, ob das alte Programm noch da ist.</translation>
+    </message>
+    <message>
+        <source>Check that the unit and the folder exist.</source>
+        <translation>Prüfen, ob es die Unit und den Ordner gibt.</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup. Complete ones stay.</source>
+        <translation>Die unfertige Sicherung löschen. Vollständige bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Download the running version too, for a rollback.</source>
+        <translation>Für einen Rollback auch die laufende Version herunterladen.</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking take time, but do not disturb users.</source>
+        <translation>Herunterladen und Entpacken dauern, stören die Benutzer aber nicht.</translation>
+    </message>
+    <message>
+        <source>Install {from} again on {nodes}. The configuration and the database stay as they are.</source>
+        <translation>{from} wieder auf {nodes} installieren. Konfiguration und Datenbank bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Keep only the program, with the rights of the old one.</source>
+        <translation>Nur das Programm behalten, mit den Rechten des alten.</translation>
+    </message>
+    <message>
+        <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>Heben Sie die alte Version und den Dump ein paar Tage auf; der Rest wird nicht mehr gebraucht.</translation>
+    </message>
+    <message>
+        <source>Make it ready for the switch, unless that has been done.</source>
+        <translation>Für den Wechsel bereitlegen, sofern er nicht schon erfolgt ist.</translation>
+    </message>
+    <message>
+        <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>Mattermost migriert die Datenbank, bevor es seinen Port öffnet. Bis dahin lehnt es Verbindungen ab; das ist kein Fehler.</translation>
+    </message>
+    <message>
+        <source>Move the new program in.</source>
+        <translation>Das neue Programm an seinen Platz verschieben.</translation>
+    </message>
+    <message>
+        <source>Move the new program out, if it is in place.</source>
+        <translation>Das neue Programm beiseiteschieben, falls es an seinem Platz liegt.</translation>
+    </message>
+    <message>
+        <source>Move the old program aside.</source>
+        <translation>Das alte Programm beiseiteschieben.</translation>
+    </message>
+    <message>
+        <source>Move the old program back.</source>
+        <translation>Das alte Programm zurückschieben.</translation>
+    </message>
+    <message>
+        <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
+        <translation>Kein Befehl schlägt fehl, und mattermost version nennt {to}. Läuft es nicht, prüfen Sie install.arch und die Version der glibc.</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now.</source>
+        <translation>Nur mit dem Dump kommen Sie zum jetzigen Stand der Datenbank zurück.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass die Datenbank mit PostgreSQL {postgres} oder neuer läuft.</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer database first.</source>
+        <translation>Manche Releases brauchen vorher eine Einstellung, ein Plugin oder eine neuere Datenbank.</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost.</source>
+        <translation>Mattermost stoppen.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}. The configuration and the database stay as they are.</source>
+        <translation>{nodes} stoppen. Konfiguration und Datenbank bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>Beim Wechsel wird nur umbenannt. Das alte Programm bleibt in {stage}. Konfiguration, Daten, Logs und Plugins werden nicht angetastet.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
+        <translation>Der Rückweg lässt die Datenbank unverändert. Die alte Version läuft mit einem neueren Schema, wenn jeder Upgrade-Hinweis das sagt, zurück bis zum vorigen Extended Support Release. Sonst brechen Sie ab, stoppen Mattermost und spielen den Dump ein; alles seither Geschriebene geht verloren.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
+        <translation>Das ist erst erledigt, wenn Rollcall den Server gesund und wie geplant gesehen hat.</translation>
+    </message>
+    <message>
+        <source>Undo the copying that an earlier version of Rollcall began.</source>
+        <translation>Das Kopieren rückgängig machen, das eine frühere Version von Rollcall begonnen hat.</translation>
+    </message>
+    <message>
+        <source>Unpack it beside the running program.</source>
+        <translation>Neben dem laufenden Programm entpacken.</translation>
+    </message>
+    <message>
+        <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
+        <translation>grep nennt die Datenbank und ihre Beiträge und endet mit „Dump completed“.</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore nennt die Datenbank und ihre Beiträge. Die letzte Zeile lautet „The whole dump was read.“</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres} or later.</source>
+        <translation>{to} braucht PostgreSQL {postgres} oder neuer.</translation>
+    </message>
+    <message>
+        <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
+        <translation>Der Server migriert vielleicht noch die Datenbank. Lesen Sie sein Log, und stoppen Sie ihn nicht, solange eine Migration läuft.</translation>
     </message>
 </context>
 <context>

@@ -6567,10 +6567,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>El volcado no contiene los mensajes: faltan los datos de la tabla posts.</translation>
     </message>
     <message>
-        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
-        <translation>El volcado de la base de datos {name} del {date} contiene los datos de {tables} tablas.</translation>
-    </message>
-    <message>
         <source>The checksum does not match: download the file again.</source>
         <translation>La suma de comprobación no coincide: vuelva a descargar el archivo.</translation>
     </message>
@@ -10042,10 +10038,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>¿Aparecen los nuevos valores en System Console?</translation>
     </message>
     <message>
-        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
-        <translation>Descargar y descomprimir no cambia nada aún, y ahorra tiempo cuando el servidor esté fuera de servicio.</translation>
-    </message>
-    <message>
         <source>From here on users cannot use Mattermost until the proxy runs again.</source>
         <translation>A partir de aquí, los usuarios no podrán usar Mattermost hasta que el proxy vuelva a funcionar.</translation>
     </message>
@@ -10074,10 +10066,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>Instalar Mattermost {from} en {nodes}</translation>
     </message>
     <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
-        <translation>¿Están hechos todos los preparativos que piden las notas de actualización de {to} y es PostgreSQL lo bastante reciente?</translation>
-    </message>
-    <message>
         <source>Is it deleted?</source>
         <translation>¿Se eliminó?</translation>
     </message>
@@ -10104,10 +10092,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
     <message>
         <source>It joins the cluster by itself, and gets no users yet.</source>
         <translation>Se une al clúster automáticamente y aún no recibe usuarios.</translation>
-    </message>
-    <message>
-        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
-        <translation>Conserve unos días las copias de la versión anterior y el volcado; el resto ya no hace falta.</translation>
     </message>
     <message>
         <source>Let Mattermost on {nodes} start with the machine again.</source>
@@ -10246,10 +10230,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>Detenga el proxy.</translation>
     </message>
     <message>
-        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
-        <translation>Detenga {nodes} y restaure la configuración anterior. La versión antigua funciona con el nuevo esquema si todas las notas de actualización lo indican, hasta la versión de soporte extendido anterior.</translation>
-    </message>
-    <message>
         <source>Stop {nodes}.</source>
         <translation>Detenga {nodes}.</translation>
     </message>
@@ -10260,14 +10240,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
     <message>
         <source>Take {nodes} out of the proxy.</source>
         <translation>Saque {nodes} del proxy.</translation>
-    </message>
-    <message>
-        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
-        <translation>El primer servidor con la nueva versión modifica la base de datos. Solo el volcado permite deshacerlo todo.</translation>
-    </message>
-    <message>
-        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
-        <translation>El primer servidor con la nueva versión migra la base de datos antes de abrir su puerto. Hasta entonces rechaza las conexiones; no es un fallo.</translation>
     </message>
     <message>
         <source>The last command names {to}.</source>
@@ -11070,10 +11042,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <translation>Condiciones omitidas: {value}.</translation>
     </message>
     <message>
-        <source>The first server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
-        <translation>Puede que el primer servidor siga migrando la base de datos. Lea su registro y no lo detenga durante una migración.</translation>
-    </message>
-    <message>
         <source>The service was not started, or it fails to start. Read its log, then fix the cause or roll back.</source>
         <translation>El servicio no se inició o no arranca. Lea su registro y corrija la causa o revierta.</translation>
     </message>
@@ -11172,14 +11140,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>Instalar e iniciar Mattermost {to} en {nodes}</translation>
     </message>
     <message>
-        <source>Install {from} again on {nodes}. The package started the new version, so the database may have the new schema.</source>
-        <translation>Vuelva a instalar {from} en {nodes}. El paquete inició la nueva versión, así que la base de datos puede tener el nuevo esquema.</translation>
-    </message>
-    <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is MySQL new enough for it?</source>
-        <translation>¿Está hecho todo lo que piden antes las notas de {to}, y es MySQL lo bastante reciente?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>No se ve adónde lleva el proxy. ¿Ha dejado de enviar usuarios a {nodes}?</translation>
     </message>
@@ -11198,10 +11158,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
     <message>
         <source>No checksum is known for this download. Does gpgv report a good signature on {nodes}?</source>
         <translation>No se conoce la suma de comprobación de esta descarga. ¿Indica gpgv una firma correcta en {nodes}?</translation>
-    </message>
-    <message>
-        <source>No command fails, and the last one names {to}. If it does not run, check install.arch and the version of glibc.</source>
-        <translation>Ningún comando falla y el último indica {to}. Si no se ejecuta, revise install.arch y la versión de glibc.</translation>
     </message>
     <message>
         <source>No output. Migrations take seconds, or minutes with many posts.</source>
@@ -11232,10 +11188,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>Restaurar {from} en {nodes}</translation>
     </message>
     <message>
-        <source>Some releases need a setting, a plugin or a newer database before the first server is upgraded.</source>
-        <translation>Algunas versiones necesitan un ajuste, un plugin o una base de datos más reciente antes de actualizar el primer servidor.</translation>
-    </message>
-    <message>
         <source>Start the service on {nodes}</source>
         <translation>Iniciar el servicio en {nodes}</translation>
     </message>
@@ -11260,10 +11212,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>El paquete inicia el servidor en cuanto se instala. Desde entonces, la base de datos puede tener el nuevo esquema.</translation>
     </message>
     <message>
-        <source>The version of MySQL.</source>
-        <translation>La versión de MySQL.</translation>
-    </message>
-    <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
         <translation>Estos comandos no se han probado: siguen la referencia de AWS. Compruebe el resultado en el grupo de destino.</translation>
     </message>
@@ -11274,10 +11222,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
     <message>
         <source>This stops every part of GitLab on the node, including its database, Redis or Gitaly if they run there.</source>
         <translation>Esto detiene todas las partes de GitLab en el nodo, incluidos su base de datos, Redis o Gitaly si se ejecutan allí.</translation>
-    </message>
-    <message>
-        <source>grep lists the tables of the dump, Posts among them, and ends with &quot;Dump completed&quot;.</source>
-        <translation>grep enumera las tablas del volcado, entre ellas Posts, y termina con «Dump completed».</translation>
     </message>
     <message>
         <source>nginx says that the test is successful, and the node&apos;s line is shown. If no line is shown, check proxy.site and proxyName in the cluster file.</source>
@@ -15737,14 +15681,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Instalar la configuración.</translation>
     </message>
     <message>
-        <source>Replace the old files, but only if the copy and the download are there.</source>
-        <translation>Reemplazar los archivos antiguos, solo si existen la copia y la descarga.</translation>
-    </message>
-    <message>
-        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>Las filas eliminadas por migraciones irreversibles. La versión 10 rechaza las contraseñas usadas para iniciar sesión o definidas en la versión 11 o posterior; restablézcalas con mmctl.</translation>
-    </message>
-    <message>
         <source>Search the running server&apos;s environment.</source>
         <translation>Buscar en el entorno del servidor en ejecución.</translation>
     </message>
@@ -15775,18 +15711,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Swap the folders and start the server.</source>
         <translation>Intercambiar las carpetas e iniciar el servidor.</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
-        <translation>La base de datos usa PostgreSQL {databaseVersion}, que basta para {to}.</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}.</source>
-        <translation>La base de datos usa PostgreSQL {databaseVersion}.</translation>
-    </message>
-    <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>La reversión no toca la base de datos. La versión anterior funciona con un esquema más nuevo si todas las notas lo indican, hasta la anterior versión de soporte extendido. Si no, cancele, detenga todos los servidores y restaure el volcado, con lo que se pierde todo lo escrito desde entonces. Las filas borradas por migraciones irreversibles no vuelven. La versión 10 rechaza las contraseñas usadas para iniciar sesión o definidas en la versión 11 o posterior; restablézcalas con mmctl.</translation>
     </message>
     <message>
         <source>Unpack it.</source>
@@ -16398,10 +16322,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
         <translation>El número de cuentas afectadas. Si es 0, no hay nada que restablecer.</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore lista las tablas del volcado, entre ellas posts. La última línea es «The whole dump was read.»</translation>
     </message>
     <message>
         <source>Some requests can fail while two versions run.</source>
@@ -18553,16 +18473,8 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Si {to} convirtió los datos de PostgreSQL, deshacerlo mientras siga instalada</translation>
     </message>
     <message>
-        <source>Keep a copy of the old program, unless a complete one exists.</source>
-        <translation>Guardar una copia del programa anterior, salvo que ya haya una completa.</translation>
-    </message>
-    <message>
         <source>Put the old program back on {nodes}.</source>
         <translation>Restaure el programa anterior en {nodes}.</translation>
-    </message>
-    <message>
-        <source>Put the old program back, if it was copied.</source>
-        <translation>Restaurar el programa anterior, si se copió.</translation>
     </message>
     <message>
         <source>Remove the program from {nodes}. Its configuration, data, logs and plugins stay.</source>
@@ -18571,14 +18483,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>Start the container from the image of {from}; this check fails until you have</source>
         <translation>Iniciar el contenedor con la imagen de {from}; hasta entonces, esta comprobación falla</translation>
-    </message>
-    <message>
-        <source>Take only the program from the download, and set its owner.</source>
-        <translation>Tomar de la descarga solo el programa y asignarle su propietario.</translation>
-    </message>
-    <message>
-        <source>The old program is kept for a rollback. Configuration, data, logs and plugins are not touched.</source>
-        <translation>El programa anterior se guarda para poder revertir. La configuración, los datos, los logs y los plugins no se tocan.</translation>
     </message>
     <message>
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
@@ -18710,6 +18614,170 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
         <translation>Convierta la cuenta del token en System Admin. Esta edición no ofrece un rol de solo lectura.</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} is whole, and holds the posts.</source>
+        <translation>El volcado de la base de datos {name} del {date} está completo y contiene los mensajes.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether migrations deleted anything: the release data does not cover this upgrade.</source>
+        <translation>No se sabe si las migraciones borraron algo: los datos de versiones no cubren esta actualización.</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}.</source>
+        <translation>{node} no tiene ninguna unidad llamada {service}.</translation>
+    </message>
+    <message>
+        <source>No container on {node} is the {service} that the cluster file describes.</source>
+        <translation>Ningún contenedor de {node} corresponde a {service} tal como lo describe el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>{node} has no program in {path}.</source>
+        <translation>En {node} no hay ningún programa en {path}.</translation>
+    </message>
+    <message>
+        <source>The installation on {node} is not the one that the cluster file describes.</source>
+        <translation>La instalación de {node} no coincide con el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
+        <translation>Rollcall no ha examinado la instalación de {nodes}; para ello necesita ssh o una salida pegada. Los pasos siguen el archivo del clúster y lo comprueban antes de detener nada.</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
+        <translation>Puede que el volcado no quepa: la base de datos ocupa {need} MB y quedan {free} MB libres en la carpeta personal de {node}.</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
+        <translation>Puede que la versión nueva no quepa: la actual ocupa {need} MB y quedan {free} MB libres en {path} de {node}.</translation>
+    </message>
+    <message>
+        <source>Correct its key install in the cluster file.</source>
+        <translation>Corrija su clave install en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Give it this key in the cluster file: {correction}</source>
+        <translation>Asígnele esta clave en el archivo del clúster: {correction}</translation>
+    </message>
+    <message>
+        <source>Nothing is lost.</source>
+        <translation>No se pierde nada.</translation>
+    </message>
+    <message>
+        <source>Check that the old program is still there.</source>
+        <translation>Comprobar que el programa anterior sigue ahí.</translation>
+    </message>
+    <message>
+        <source>Check that the unit and the folder exist.</source>
+        <translation>Comprobar que existen la unidad y la carpeta.</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup. Complete ones stay.</source>
+        <translation>Borrar la copia de seguridad inacabada. Las completas se conservan.</translation>
+    </message>
+    <message>
+        <source>Download the running version too, for a rollback.</source>
+        <translation>Descargar también la versión actual, para poder revertir.</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking take time, but do not disturb users.</source>
+        <translation>Descargar y descomprimir lleva tiempo, pero no molesta a los usuarios.</translation>
+    </message>
+    <message>
+        <source>Install {from} again on {nodes}. The configuration and the database stay as they are.</source>
+        <translation>Volver a instalar {from} en {nodes}. La configuración y la base de datos no cambian.</translation>
+    </message>
+    <message>
+        <source>Keep only the program, with the rights of the old one.</source>
+        <translation>Conservar solo el programa, con los permisos del anterior.</translation>
+    </message>
+    <message>
+        <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>Conserve unos días la versión anterior y el volcado; lo demás ya no hace falta.</translation>
+    </message>
+    <message>
+        <source>Make it ready for the switch, unless that has been done.</source>
+        <translation>Dejarlo listo para el cambio, salvo que ya se haya hecho.</translation>
+    </message>
+    <message>
+        <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>Mattermost migra la base de datos antes de abrir su puerto. Hasta entonces rechaza las conexiones; no es un fallo.</translation>
+    </message>
+    <message>
+        <source>Move the new program in.</source>
+        <translation>Poner el programa nuevo en su sitio.</translation>
+    </message>
+    <message>
+        <source>Move the new program out, if it is in place.</source>
+        <translation>Apartar el programa nuevo, si está en su sitio.</translation>
+    </message>
+    <message>
+        <source>Move the old program aside.</source>
+        <translation>Apartar el programa anterior.</translation>
+    </message>
+    <message>
+        <source>Move the old program back.</source>
+        <translation>Devolver el programa anterior a su sitio.</translation>
+    </message>
+    <message>
+        <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
+        <translation>Ningún comando falla y mattermost version indica {to}. Si no se ejecuta, revise install.arch y la versión de glibc.</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now.</source>
+        <translation>Solo el volcado permite volver al estado actual de la base de datos.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
+        <translation>Pegue la salida. O confirme que la base de datos usa PostgreSQL {postgres} o posterior.</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer database first.</source>
+        <translation>Algunas versiones necesitan antes un ajuste, un plugin o una base de datos más reciente.</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost.</source>
+        <translation>Detener Mattermost.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}. The configuration and the database stay as they are.</source>
+        <translation>Detener {nodes}. La configuración y la base de datos no cambian.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>El cambio solo renombra. El programa anterior se guarda en {stage}. La configuración, los datos, los registros y los plugins no se tocan.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
+        <translation>La reversión no toca la base de datos. La versión anterior funciona con un esquema más nuevo si todas las notas lo indican, hasta la anterior versión de soporte extendido. Si no, cancele, detenga Mattermost y restaure el volcado, con lo que se pierde todo lo escrito desde entonces.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
+        <translation>Solo termina cuando Rollcall lo ha visto sano y según lo previsto.</translation>
+    </message>
+    <message>
+        <source>Undo the copying that an earlier version of Rollcall began.</source>
+        <translation>Deshacer la copia que empezó una versión anterior de Rollcall.</translation>
+    </message>
+    <message>
+        <source>Unpack it beside the running program.</source>
+        <translation>Descomprimirla junto al programa en ejecución.</translation>
+    </message>
+    <message>
+        <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
+        <translation>grep muestra la base de datos y sus mensajes, y termina con «Dump completed».</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore muestra la base de datos y sus mensajes. La última línea es «The whole dump was read.»</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres} or later.</source>
+        <translation>{to} necesita PostgreSQL {postgres} o posterior.</translation>
+    </message>
+    <message>
+        <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
+        <translation>Puede que el servidor siga migrando la base de datos. Lea su registro y no lo detenga durante una migración.</translation>
     </message>
 </context>
 <context>

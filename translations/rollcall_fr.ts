@@ -6567,10 +6567,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Le dump ne contient pas les messages&#xa0;: les données de la table posts manquent.</translation>
     </message>
     <message>
-        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
-        <translation>Le dump de la base {name} du {date} contient les données de {tables} tables.</translation>
-    </message>
-    <message>
         <source>The checksum does not match: download the file again.</source>
         <translation>La somme de contrôle ne correspond pas&#xa0;: téléchargez à nouveau le fichier.</translation>
     </message>
@@ -10042,10 +10038,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>La console système affiche-t-elle les nouvelles valeurs&#xa0;?</translation>
     </message>
     <message>
-        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
-        <translation>Télécharger et décompresser ne modifie encore rien, et abrège ensuite l’indisponibilité du serveur.</translation>
-    </message>
-    <message>
         <source>From here on users cannot use Mattermost until the proxy runs again.</source>
         <translation>À partir d’ici, Mattermost est inaccessible aux utilisateurs jusqu’à la relance du proxy.</translation>
     </message>
@@ -10074,10 +10066,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>Installer Mattermost {from} sur {nodes}</translation>
     </message>
     <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
-        <translation>Tous les prérequis des notes de mise à niveau de la {to} sont-ils remplis, et PostgreSQL est-il assez récent&#xa0;?</translation>
-    </message>
-    <message>
         <source>Is it deleted?</source>
         <translation>Est-ce supprimé&#xa0;?</translation>
     </message>
@@ -10104,10 +10092,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
     <message>
         <source>It joins the cluster by itself, and gets no users yet.</source>
         <translation>Il rejoint le cluster de lui-même et ne reçoit pas encore d’utilisateurs.</translation>
-    </message>
-    <message>
-        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
-        <translation>Conservez quelques jours les copies de l’ancienne version et le dump&#xa0;; le reste ne sert plus.</translation>
     </message>
     <message>
         <source>Let Mattermost on {nodes} start with the machine again.</source>
@@ -10246,10 +10230,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>Arrêtez le proxy.</translation>
     </message>
     <message>
-        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
-        <translation>Arrêtez {nodes} et restaurez l’ancienne configuration. L’ancienne version fonctionne avec le nouveau schéma si toutes les notes de mise à niveau l’indiquent, jusqu’à la précédente version à support étendu.</translation>
-    </message>
-    <message>
         <source>Stop {nodes}.</source>
         <translation>Arrêtez {nodes}.</translation>
     </message>
@@ -10260,14 +10240,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
     <message>
         <source>Take {nodes} out of the proxy.</source>
         <translation>Retirez {nodes} du proxy.</translation>
-    </message>
-    <message>
-        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
-        <translation>Le premier serveur mis à niveau modifie la base de données. Seul le dump permet de tout annuler.</translation>
-    </message>
-    <message>
-        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
-        <translation>Le premier serveur mis à niveau migre la base avant d’ouvrir son port. D’ici là, il refuse les connexions&#xa0;; ce n’est pas une panne.</translation>
     </message>
     <message>
         <source>The last command names {to}.</source>
@@ -11070,10 +11042,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
         <translation>Conditions ignorées : {value}.</translation>
     </message>
     <message>
-        <source>The first server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
-        <translation>Le premier serveur migre peut-être encore la base. Lisez son journal et ne l’arrêtez pas pendant une migration.</translation>
-    </message>
-    <message>
         <source>The service was not started, or it fails to start. Read its log, then fix the cause or roll back.</source>
         <translation>Le service n’a pas été lancé ou ne démarre pas. Lisez son journal, puis corrigez la cause ou revenez en arrière.</translation>
     </message>
@@ -11172,14 +11140,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>Installer et démarrer Mattermost {to} sur {nodes}</translation>
     </message>
     <message>
-        <source>Install {from} again on {nodes}. The package started the new version, so the database may have the new schema.</source>
-        <translation>Réinstallez {from} sur {nodes}. Le paquet a démarré la nouvelle version, la base peut donc avoir le nouveau schéma.</translation>
-    </message>
-    <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is MySQL new enough for it?</source>
-        <translation>Tout ce que les notes de {to} demandent au préalable est-il fait, et MySQL est-il assez récent ?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>On ne voit pas où mène le proxy. A-t-il cessé d’envoyer des utilisateurs à {nodes} ?</translation>
     </message>
@@ -11198,10 +11158,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
     <message>
         <source>No checksum is known for this download. Does gpgv report a good signature on {nodes}?</source>
         <translation>Aucune somme de contrôle n’est connue pour ce téléchargement. gpgv signale-t-il une bonne signature sur {nodes} ?</translation>
-    </message>
-    <message>
-        <source>No command fails, and the last one names {to}. If it does not run, check install.arch and the version of glibc.</source>
-        <translation>Aucune commande n’échoue et la dernière indique {to}. Si elle ne s’exécute pas, vérifiez install.arch et la version de glibc.</translation>
     </message>
     <message>
         <source>No output. Migrations take seconds, or minutes with many posts.</source>
@@ -11232,10 +11188,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>Remettre {from} sur {nodes}</translation>
     </message>
     <message>
-        <source>Some releases need a setting, a plugin or a newer database before the first server is upgraded.</source>
-        <translation>Certaines versions exigent un réglage, un plugin ou une base plus récente avant la mise à niveau du premier serveur.</translation>
-    </message>
-    <message>
         <source>Start the service on {nodes}</source>
         <translation>Démarrer le service sur {nodes}</translation>
     </message>
@@ -11260,10 +11212,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>Le paquet démarre le serveur dès son installation. La base peut dès lors avoir le nouveau schéma.</translation>
     </message>
     <message>
-        <source>The version of MySQL.</source>
-        <translation>La version de MySQL.</translation>
-    </message>
-    <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
         <translation>Ces commandes n’ont pas été essayées : elles suivent la référence d’AWS. Vérifiez le résultat dans le groupe cible.</translation>
     </message>
@@ -11274,10 +11222,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
     <message>
         <source>This stops every part of GitLab on the node, including its database, Redis or Gitaly if they run there.</source>
         <translation>Cela arrête tous les composants de GitLab sur le nœud, y compris sa base, Redis ou Gitaly s’ils y tournent.</translation>
-    </message>
-    <message>
-        <source>grep lists the tables of the dump, Posts among them, and ends with &quot;Dump completed&quot;.</source>
-        <translation>grep liste les tables du dump, dont Posts, et se termine par « Dump completed ».</translation>
     </message>
     <message>
         <source>nginx says that the test is successful, and the node&apos;s line is shown. If no line is shown, check proxy.site and proxyName in the cluster file.</source>
@@ -15737,14 +15681,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Mettre la configuration en place.</translation>
     </message>
     <message>
-        <source>Replace the old files, but only if the copy and the download are there.</source>
-        <translation>Remplacer les anciens fichiers, si la copie et le téléchargement sont là.</translation>
-    </message>
-    <message>
-        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>Les lignes supprimées par des migrations irréversibles. La version 10 refuse tout mot de passe utilisé pour se connecter ou défini en version 11 ou ultérieure&#xa0;; réinitialisez-les avec mmctl.</translation>
-    </message>
-    <message>
         <source>Search the running server&apos;s environment.</source>
         <translation>Chercher dans l’environnement du serveur en marche.</translation>
     </message>
@@ -15775,18 +15711,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Swap the folders and start the server.</source>
         <translation>Échanger les dossiers et démarrer le serveur.</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
-        <translation>La base utilise PostgreSQL {databaseVersion}, ce qui suffit pour {to}.</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}.</source>
-        <translation>La base utilise PostgreSQL {databaseVersion}.</translation>
-    </message>
-    <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>Le retour en arrière ne touche pas à la base. L’ancienne version fonctionne sur un schéma plus récent si chaque note l’indique, jusqu’à la précédente version à support étendu. Sinon, abandonnez, arrêtez tous les serveurs et restaurez le dump, ce qui perd tout ce qui a été écrit depuis. Les lignes supprimées par des migrations irréversibles ne reviennent pas. La version 10 refuse tout mot de passe utilisé pour se connecter ou défini en version 11 ou ultérieure&#xa0;; réinitialisez-les avec mmctl.</translation>
     </message>
     <message>
         <source>Unpack it.</source>
@@ -16398,10 +16322,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
         <translation>Le nombre de comptes concernés. S’il vaut 0, il n’y a rien à réinitialiser.</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore liste les tables du dump, dont posts. La dernière ligne est «&#xa0;The whole dump was read.&#xa0;»</translation>
     </message>
     <message>
         <source>Some requests can fail while two versions run.</source>
@@ -18553,16 +18473,8 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Si {to} a converti les données de PostgreSQL, annuler la conversion tant qu’elle est encore installée</translation>
     </message>
     <message>
-        <source>Keep a copy of the old program, unless a complete one exists.</source>
-        <translation>Garder une copie de l’ancien programme, sauf s’il en existe une complète.</translation>
-    </message>
-    <message>
         <source>Put the old program back on {nodes}.</source>
         <translation>Restaurez l’ancien programme sur {nodes}.</translation>
-    </message>
-    <message>
-        <source>Put the old program back, if it was copied.</source>
-        <translation>Remettre l’ancien programme, s’il a été copié.</translation>
     </message>
     <message>
         <source>Remove the program from {nodes}. Its configuration, data, logs and plugins stay.</source>
@@ -18571,14 +18483,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>Start the container from the image of {from}; this check fails until you have</source>
         <translation>Démarrer le conteneur avec l’image de {from}&#xa0;; cette vérification échoue d’ici là</translation>
-    </message>
-    <message>
-        <source>Take only the program from the download, and set its owner.</source>
-        <translation>Ne garder que le programme du téléchargement et définir son propriétaire.</translation>
-    </message>
-    <message>
-        <source>The old program is kept for a rollback. Configuration, data, logs and plugins are not touched.</source>
-        <translation>L’ancien programme est gardé pour un retour en arrière. Configuration, données, logs et plugins restent intacts.</translation>
     </message>
     <message>
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
@@ -18710,6 +18614,170 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
         <translation>Faites du compte du jeton un System Admin. Cette édition n’offre pas de rôle en lecture seule.</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} is whole, and holds the posts.</source>
+        <translation>Le dump de la base {name} du {date} est complet et contient les messages.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether migrations deleted anything: the release data does not cover this upgrade.</source>
+        <translation>On ignore si des migrations ont supprimé des données&#xa0;: les informations sur les versions ne couvrent pas cette mise à niveau.</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}.</source>
+        <translation>{node} n’a pas d’unité nommée {service}.</translation>
+    </message>
+    <message>
+        <source>No container on {node} is the {service} that the cluster file describes.</source>
+        <translation>Aucun conteneur de {node} ne correspond à {service} tel que le décrit le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>{node} has no program in {path}.</source>
+        <translation>Sur {node}, il n’y a pas de programme dans {path}.</translation>
+    </message>
+    <message>
+        <source>The installation on {node} is not the one that the cluster file describes.</source>
+        <translation>L’installation sur {node} ne correspond pas au fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
+        <translation>Rollcall n’a pas examiné l’installation sur {nodes}&#xa0;: il lui faut ssh ou une sortie collée. Les étapes suivent le fichier du cluster et le vérifient avant tout arrêt.</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
+        <translation>Le dump risque de ne pas tenir&#xa0;: la base fait {need} Mo, et il reste {free} Mo dans le dossier personnel sur {node}.</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
+        <translation>La nouvelle version risque de ne pas tenir&#xa0;: l’actuelle fait {need} Mo, et il reste {free} Mo dans {path} sur {node}.</translation>
+    </message>
+    <message>
+        <source>Correct its key install in the cluster file.</source>
+        <translation>Corrigez sa clé install dans le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>Give it this key in the cluster file: {correction}</source>
+        <translation>Donnez-lui cette clé dans le fichier du cluster&#xa0;: {correction}</translation>
+    </message>
+    <message>
+        <source>Nothing is lost.</source>
+        <translation>Rien n’est perdu.</translation>
+    </message>
+    <message>
+        <source>Check that the old program is still there.</source>
+        <translation>Vérifier que l’ancien programme est toujours là.</translation>
+    </message>
+    <message>
+        <source>Check that the unit and the folder exist.</source>
+        <translation>Vérifier que l’unité et le dossier existent.</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup. Complete ones stay.</source>
+        <translation>Supprimer la sauvegarde inachevée. Celles qui sont complètes restent.</translation>
+    </message>
+    <message>
+        <source>Download the running version too, for a rollback.</source>
+        <translation>Télécharger aussi la version actuelle, pour un retour en arrière.</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking take time, but do not disturb users.</source>
+        <translation>Le téléchargement et la décompression prennent du temps, mais ne gênent pas les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Install {from} again on {nodes}. The configuration and the database stay as they are.</source>
+        <translation>Réinstaller {from} sur {nodes}. La configuration et la base restent telles quelles.</translation>
+    </message>
+    <message>
+        <source>Keep only the program, with the rights of the old one.</source>
+        <translation>Ne garder que le programme, avec les droits de l’ancien.</translation>
+    </message>
+    <message>
+        <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>Gardez l’ancienne version et le dump quelques jours&#xa0;; le reste ne sert plus.</translation>
+    </message>
+    <message>
+        <source>Make it ready for the switch, unless that has been done.</source>
+        <translation>Le préparer pour la bascule, sauf si elle a déjà eu lieu.</translation>
+    </message>
+    <message>
+        <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>Mattermost migre la base avant d’ouvrir son port. D’ici là, il refuse les connexions&#xa0;; ce n’est pas une panne.</translation>
+    </message>
+    <message>
+        <source>Move the new program in.</source>
+        <translation>Mettre le nouveau programme en place.</translation>
+    </message>
+    <message>
+        <source>Move the new program out, if it is in place.</source>
+        <translation>Retirer le nouveau programme, s’il est en place.</translation>
+    </message>
+    <message>
+        <source>Move the old program aside.</source>
+        <translation>Mettre l’ancien programme de côté.</translation>
+    </message>
+    <message>
+        <source>Move the old program back.</source>
+        <translation>Remettre l’ancien programme en place.</translation>
+    </message>
+    <message>
+        <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
+        <translation>Aucune commande n’échoue, et mattermost version indique {to}. S’il ne se lance pas, vérifiez install.arch et la version de la glibc.</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now.</source>
+        <translation>Seul le dump permet de retrouver la base dans son état actuel.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
+        <translation>Collez la sortie. Ou confirmez que la base tourne sous PostgreSQL {postgres} ou ultérieur.</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer database first.</source>
+        <translation>Certaines versions exigent d’abord un paramètre, un plugin ou une base plus récente.</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost.</source>
+        <translation>Arrêter Mattermost.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}. The configuration and the database stay as they are.</source>
+        <translation>Arrêter {nodes}. La configuration et la base restent telles quelles.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>La bascule ne fait que renommer. L’ancien programme reste dans {stage}. Configuration, données, journaux et plugins ne sont pas touchés.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
+        <translation>Le retour en arrière ne touche pas à la base. L’ancienne version fonctionne sur un schéma plus récent si chaque note l’indique, jusqu’à la précédente version à support étendu. Sinon, abandonnez, arrêtez Mattermost et restaurez le dump, ce qui perd tout ce qui a été écrit depuis.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
+        <translation>Ce n’est terminé que lorsque Rollcall l’a vu sain et conforme au plan.</translation>
+    </message>
+    <message>
+        <source>Undo the copying that an earlier version of Rollcall began.</source>
+        <translation>Annuler la copie commencée par une version antérieure de Rollcall.</translation>
+    </message>
+    <message>
+        <source>Unpack it beside the running program.</source>
+        <translation>La décompresser à côté du programme en cours.</translation>
+    </message>
+    <message>
+        <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
+        <translation>grep indique la base et ses messages, et se termine par «&#xa0;Dump completed&#xa0;».</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore indique la base et ses messages. La dernière ligne est «&#xa0;The whole dump was read.&#xa0;»</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres} or later.</source>
+        <translation>{to} exige PostgreSQL {postgres} ou ultérieur.</translation>
+    </message>
+    <message>
+        <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
+        <translation>Le serveur est peut-être encore en train de migrer la base. Lisez son journal, et ne l’arrêtez pas pendant une migration.</translation>
     </message>
 </context>
 <context>

@@ -6500,10 +6500,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>ダンプに投稿が含まれていません。該当テーブルのデータがありません。</translation>
     </message>
     <message>
-        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
-        <translation>データベース{name}の{date}のダンプには、{tables}テーブルのデータが含まれています。</translation>
-    </message>
-    <message>
         <source>The checksum does not match: download the file again.</source>
         <translation>チェックサムが一致しません。ファイルを再ダウンロードしてください。</translation>
     </message>
@@ -9860,10 +9856,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>システムコンソールに新しい値が表示されていますか？</translation>
     </message>
     <message>
-        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
-        <translation>ダウンロードと展開だけでは何も変わりません。先に済ませると、サーバーの切り離し時間を短縮できます。</translation>
-    </message>
-    <message>
         <source>From here on users cannot use Mattermost until the proxy runs again.</source>
         <translation>これ以降、プロキシを再び起動するまでユーザーはMattermostを利用できません。</translation>
     </message>
@@ -9892,10 +9884,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>{nodes}にMattermost {from}をインストール</translation>
     </message>
     <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
-        <translation>{to}のアップグレードノートの事前作業はすべて完了し、PostgreSQLのバージョンも要件を満たしていますか？</translation>
-    </message>
-    <message>
         <source>Is it deleted?</source>
         <translation>削除しましたか？</translation>
     </message>
@@ -9922,10 +9910,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
     <message>
         <source>It joins the cluster by itself, and gets no users yet.</source>
         <translation>クラスターには自動で参加します。ユーザーはまだ振り分けられません。</translation>
-    </message>
-    <message>
-        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
-        <translation>旧バージョンのコピーとダンプは数日間保管してください。それ以外はもう不要です。</translation>
     </message>
     <message>
         <source>Let Mattermost on {nodes} start with the machine again.</source>
@@ -10064,10 +10048,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>プロキシを停止します。</translation>
     </message>
     <message>
-        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
-        <translation>{nodes}を停止し、設定を元に戻します。すべてのアップグレードノートにその旨の記載があれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。</translation>
-    </message>
-    <message>
         <source>Stop {nodes}.</source>
         <translation>{nodes}を停止します。</translation>
     </message>
@@ -10078,14 +10058,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
     <message>
         <source>Take {nodes} out of the proxy.</source>
         <translation>{nodes}をプロキシから切り離します。</translation>
-    </message>
-    <message>
-        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
-        <translation>最初に新バージョンになるサーバーがデータベースを変更します。完全に元に戻す手段はダンプだけです。</translation>
-    </message>
-    <message>
-        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
-        <translation>最初に新バージョンになるサーバーは、ポートを開く前にデータベースをマイグレーションします。その間は接続を拒否しますが、障害ではありません。</translation>
     </message>
     <message>
         <source>The last command names {to}.</source>
@@ -10880,10 +10852,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <translation>無視した条件: {value}。</translation>
     </message>
     <message>
-        <source>The first server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
-        <translation>最初のサーバーはまだマイグレーション中かもしれません。ログを確認し、実行中は停止しないでください。</translation>
-    </message>
-    <message>
         <source>The service was not started, or it fails to start. Read its log, then fix the cause or roll back.</source>
         <translation>サービスが起動されていないか、起動に失敗しています。ログを確認し、原因を解消するかロールバックしてください。</translation>
     </message>
@@ -10982,14 +10950,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>{nodes} に Mattermost {to} をインストールして起動する</translation>
     </message>
     <message>
-        <source>Install {from} again on {nodes}. The package started the new version, so the database may have the new schema.</source>
-        <translation>{nodes} に {from} を再インストールします。パッケージが新バージョンを起動したため、スキーマが変更されている可能性があります。</translation>
-    </message>
-    <message>
-        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is MySQL new enough for it?</source>
-        <translation>{to} の注意事項にある事前作業はすべて完了し、MySQL は十分に新しいですか?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>プロキシの転送先を確認できません。{nodes} への転送は止まりましたか?</translation>
     </message>
@@ -11008,10 +10968,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
     <message>
         <source>No checksum is known for this download. Does gpgv report a good signature on {nodes}?</source>
         <translation>このダウンロードのチェックサムは不明です。{nodes} で gpgv は正しい署名と報告していますか?</translation>
-    </message>
-    <message>
-        <source>No command fails, and the last one names {to}. If it does not run, check install.arch and the version of glibc.</source>
-        <translation>どのコマンドも失敗せず、最後に {to} が表示されます。実行できない場合は install.arch と glibc のバージョンを確認してください。</translation>
     </message>
     <message>
         <source>No output. Migrations take seconds, or minutes with many posts.</source>
@@ -11042,10 +10998,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>{nodes} を {from} に戻す</translation>
     </message>
     <message>
-        <source>Some releases need a setting, a plugin or a newer database before the first server is upgraded.</source>
-        <translation>リリースによっては、最初のサーバーのアップグレード前に設定、プラグイン、または新しいデータベースが必要です。</translation>
-    </message>
-    <message>
         <source>Start the service on {nodes}</source>
         <translation>{nodes} のサービスを起動する</translation>
     </message>
@@ -11070,10 +11022,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>パッケージはインストール直後にサーバーを起動します。それ以降、スキーマが変更されている可能性があります。</translation>
     </message>
     <message>
-        <source>The version of MySQL.</source>
-        <translation>MySQL のバージョン。</translation>
-    </message>
-    <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
         <translation>これらのコマンドは AWS のリファレンスに基づくもので、未検証です。ターゲットグループで結果を確認してください。</translation>
     </message>
@@ -11084,10 +11032,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
     <message>
         <source>This stops every part of GitLab on the node, including its database, Redis or Gitaly if they run there.</source>
         <translation>ノード上の GitLab をすべて停止します。データベース、Redis、Gitaly が動作していればそれらも停止します。</translation>
-    </message>
-    <message>
-        <source>grep lists the tables of the dump, Posts among them, and ends with &quot;Dump completed&quot;.</source>
-        <translation>grep は Posts を含むダンプのテーブルを表示し、「Dump completed」で終わります。</translation>
     </message>
     <message>
         <source>nginx says that the test is successful, and the node&apos;s line is shown. If no line is shown, check proxy.site and proxyName in the cluster file.</source>
@@ -15534,14 +15478,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>設定を配置します。</translation>
     </message>
     <message>
-        <source>Replace the old files, but only if the copy and the download are there.</source>
-        <translation>コピーとダウンロードがそろっている場合のみ、古いファイルを置き換えます。</translation>
-    </message>
-    <message>
-        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>不可逆なマイグレーションで削除された行。バージョン11以降でログインに使用または設定したパスワードはバージョン10では使えないため、mmctlでリセットしてください。</translation>
-    </message>
-    <message>
         <source>Search the running server&apos;s environment.</source>
         <translation>稼働中のサーバーの環境変数を検索します。</translation>
     </message>
@@ -15572,18 +15508,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Swap the folders and start the server.</source>
         <translation>フォルダーを入れ替えてサーバーを起動します。</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
-        <translation>データベースはPostgreSQL {databaseVersion}で、{to}の要件を満たしています。</translation>
-    </message>
-    <message>
-        <source>The database runs PostgreSQL {databaseVersion}.</source>
-        <translation>データベースはPostgreSQL {databaseVersion}です。</translation>
-    </message>
-    <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
-        <translation>ロールバックはデータベースを変更しません。すべての注意事項で認められていれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。そうでない場合は中止し、全サーバーを停止してダンプを復元してください。以降の書き込みは失われます。不可逆なマイグレーションで削除された行は戻りません。バージョン11以降でログインに使用または設定したパスワードはバージョン10では使えないため、mmctlでリセットしてください。</translation>
     </message>
     <message>
         <source>Unpack it.</source>
@@ -16190,10 +16114,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
         <translation>影響を受けるアカウントの数。0ならリセットは不要です。</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restoreが、postsを含むダンプ内のテーブルを表示します。最後の行は「The whole dump was read.」です。</translation>
     </message>
     <message>
         <source>Some requests can fail while two versions run.</source>
@@ -18332,16 +18252,8 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{to} がPostgreSQLのデータを変換していれば、アンインストールする前に元に戻す</translation>
     </message>
     <message>
-        <source>Keep a copy of the old program, unless a complete one exists.</source>
-        <translation>完全なコピーがまだなければ、旧プログラムをコピーして残します。</translation>
-    </message>
-    <message>
         <source>Put the old program back on {nodes}.</source>
         <translation>{nodes}のプログラムを元に戻します。</translation>
-    </message>
-    <message>
-        <source>Put the old program back, if it was copied.</source>
-        <translation>コピーがあれば、旧プログラムを戻します。</translation>
     </message>
     <message>
         <source>Remove the program from {nodes}. Its configuration, data, logs and plugins stay.</source>
@@ -18350,14 +18262,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>Start the container from the image of {from}; this check fails until you have</source>
         <translation>{from} のイメージでコンテナーを起動（起動するまでこの確認は失敗します）</translation>
-    </message>
-    <message>
-        <source>Take only the program from the download, and set its owner.</source>
-        <translation>ダウンロードからプログラムだけを取り出し、所有者を設定します。</translation>
-    </message>
-    <message>
-        <source>The old program is kept for a rollback. Configuration, data, logs and plugins are not touched.</source>
-        <translation>旧プログラムはロールバック用に保管します。設定、データ、ログ、プラグインには手を加えません。</translation>
     </message>
     <message>
         <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
@@ -18488,6 +18392,170 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>Make the token&apos;s account a System Admin. This edition offers no read-only role.</source>
         <translation>トークンのアカウントをSystem Adminにします。このエディションには読み取り専用ロールがありません。</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} is whole, and holds the posts.</source>
+        <translation>データベース {name} の {date} のダンプは完全で、投稿を含んでいます。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether migrations deleted anything: the release data does not cover this upgrade.</source>
+        <translation>マイグレーションでデータが削除されたかどうかは不明です。リリース情報にこのアップグレードが含まれていません。</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}.</source>
+        <translation>{node} に {service} というユニットはありません。</translation>
+    </message>
+    <message>
+        <source>No container on {node} is the {service} that the cluster file describes.</source>
+        <translation>クラスターファイルの記述に合うコンテナー {service} が {node} にありません。</translation>
+    </message>
+    <message>
+        <source>{node} has no program in {path}.</source>
+        <translation>{node} の {path} にプログラムがありません。</translation>
+    </message>
+    <message>
+        <source>The installation on {node} is not the one that the cluster file describes.</source>
+        <translation>{node} のインストールがクラスターファイルの記述と異なります。</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
+        <translation>Rollcall は {nodes} のインストールを確認していません。確認には ssh か出力の貼り付けが必要です。手順はクラスターファイルに従い、停止の前にその内容を検証します。</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
+        <translation>ダンプの容量が足りない可能性があります。データベースは {need} MB で、{node} のホームフォルダーの空きは {free} MB です。</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
+        <translation>新バージョンの容量が足りない可能性があります。現行バージョンは {need} MB で、{node} の {path} の空きは {free} MB です。</translation>
+    </message>
+    <message>
+        <source>Correct its key install in the cluster file.</source>
+        <translation>クラスターファイルでこのノードの install キーを修正してください。</translation>
+    </message>
+    <message>
+        <source>Give it this key in the cluster file: {correction}</source>
+        <translation>クラスターファイルでこのノードに次のキーを設定してください: {correction}</translation>
+    </message>
+    <message>
+        <source>Nothing is lost.</source>
+        <translation>失われるものはありません。</translation>
+    </message>
+    <message>
+        <source>Check that the old program is still there.</source>
+        <translation>旧プログラムが残っていることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the unit and the folder exist.</source>
+        <translation>ユニットとフォルダーがあることを確認します。</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup. Complete ones stay.</source>
+        <translation>未完了のバックアップを削除します。完了したものは残ります。</translation>
+    </message>
+    <message>
+        <source>Download the running version too, for a rollback.</source>
+        <translation>ロールバックに備えて現行バージョンもダウンロードします。</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking take time, but do not disturb users.</source>
+        <translation>ダウンロードと展開には時間がかかりますが、ユーザーには影響しません。</translation>
+    </message>
+    <message>
+        <source>Install {from} again on {nodes}. The configuration and the database stay as they are.</source>
+        <translation>{nodes} に {from} を再インストールします。設定とデータベースはそのままです。</translation>
+    </message>
+    <message>
+        <source>Keep only the program, with the rights of the old one.</source>
+        <translation>プログラムだけを残し、旧プログラムと同じ権限にします。</translation>
+    </message>
+    <message>
+        <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>旧バージョンとダンプは数日間残してください。それ以外はもう必要ありません。</translation>
+    </message>
+    <message>
+        <source>Make it ready for the switch, unless that has been done.</source>
+        <translation>切り替えがまだであれば、その準備をします。</translation>
+    </message>
+    <message>
+        <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>Mattermost はポートを開く前にデータベースを移行します。それまでは接続を拒否しますが、障害ではありません。</translation>
+    </message>
+    <message>
+        <source>Move the new program in.</source>
+        <translation>新しいプログラムを所定の場所に移動します。</translation>
+    </message>
+    <message>
+        <source>Move the new program out, if it is in place.</source>
+        <translation>新しいプログラムが配置済みであれば退避します。</translation>
+    </message>
+    <message>
+        <source>Move the old program aside.</source>
+        <translation>旧プログラムを退避します。</translation>
+    </message>
+    <message>
+        <source>Move the old program back.</source>
+        <translation>旧プログラムを元の場所に戻します。</translation>
+    </message>
+    <message>
+        <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
+        <translation>どのコマンドも失敗せず、mattermost version が {to} を表示します。実行できない場合は install.arch と glibc のバージョンを確認してください。</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now.</source>
+        <translation>データベースを現在の状態に戻せるのはダンプだけです。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
+        <translation>出力を貼り付けるか、データベースが PostgreSQL {postgres} 以降であることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer database first.</source>
+        <translation>リリースによっては、事前に設定、プラグイン、または新しいデータベースが必要です。</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost.</source>
+        <translation>Mattermost を停止します。</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}. The configuration and the database stay as they are.</source>
+        <translation>{nodes} を停止します。設定とデータベースはそのままです。</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>切り替えは名前の変更だけです。旧プログラムは {stage} に残ります。設定、データ、ログ、プラグインには触れません。</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
+        <translation>ロールバックはデータベースを変更しません。すべての注意事項で認められていれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。そうでない場合は中止し、Mattermost を停止してダンプを復元してください。以降の書き込みは失われます。</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
+        <translation>正常で計画どおりであることを Rollcall が確認した時点で完了します。</translation>
+    </message>
+    <message>
+        <source>Undo the copying that an earlier version of Rollcall began.</source>
+        <translation>以前のバージョンの Rollcall が始めたコピーを元に戻します。</translation>
+    </message>
+    <message>
+        <source>Unpack it beside the running program.</source>
+        <translation>実行中のプログラムの隣に展開します。</translation>
+    </message>
+    <message>
+        <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
+        <translation>grep がデータベース名と投稿のテーブルを表示し、「Dump completed」で終わります。</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore がデータベース名と投稿のテーブルを表示します。最後の行は「The whole dump was read.」です。</translation>
+    </message>
+    <message>
+        <source>{to} needs PostgreSQL {postgres} or later.</source>
+        <translation>{to} には PostgreSQL {postgres} 以降が必要です。</translation>
+    </message>
+    <message>
+        <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
+        <translation>サーバーはまだデータベースを移行中かもしれません。ログを確認し、マイグレーションの実行中は停止しないでください。</translation>
     </message>
 </context>
 <context>

@@ -3,8 +3,8 @@
 #include "commands/AuditCommand.h"
 
 #include "base/TypedText.h"
+#include "commands/HostOutput.h"
 #include "health/wording/Wording.h"
-#include "platform/NamedFile.h"
 #include "platform/SavedFile.h"
 #include "platform/Streams.h"
 #include "trust/HostAgreement.h"
@@ -22,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 LargestInput = qint64{4} * 1024 * 1024;
 constexpr auto StandardInput = "-"_L1;
 
 } // namespace
@@ -75,37 +74,20 @@ Result<void> AuditCommand::start()
 /// Reads the given files; standard input is read asynchronously.
 Result<void> AuditCommand::readFiles()
 {
-    const auto read = [](const QString &path) -> Result<QByteArray> {
-        Result<QByteArray> content = NamedFile::readPatiently(expandHome(path), LargestInput);
-        if (!content.ok())
-            return Error{content.error().code, Wording::plain(path, 400) + u' ' + content.error().message};
-        return content;
-    };
-    const ClusterFile &file = m_engine->watch().file();
     for (const QString &given : std::as_const(m_wish.hostOutputs)) {
-        QString path = given;
-        QString node;
-        for (const Node &each : file.nodes) {
-            if (given.startsWith(QString(each.name + u'='))) {
-                node = each.name;
-                path = given.sliced(each.name.size() + 1);
-            }
-        }
-        if (path == StandardInput) {
+        const HostOutput output = HostOutput::named(given, m_engine->watch().file());
+        if (output.path == StandardInput) {
             if (m_notifier)
                 return Error{u"usage"_s, u"standard input can be read only once"_s};
-            m_inputNode = node;
+            m_inputNode = output.node;
             m_notifier = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
             connect(m_notifier, &QSocketNotifier::activated, this, &AuditCommand::readInput);
-            continue;
+        } else if (Result<void> read = output.read(m_engine->watch().file(), m_answers, m_terminal.errors); !read) {
+            return read;
         }
-        const Result<QByteArray> content = read(path);
-        if (!content.ok())
-            return content.error();
-        take(node, Wording::plain(path, 400), content.value());
     }
     if (!m_wish.nginx.isEmpty()) {
-        const Result<QByteArray> content = read(m_wish.nginx);
+        const Result<QByteArray> content = readPasted(m_wish.nginx);
         if (!content.ok())
             return content.error();
         const QString text = typedFileText(content.value());
@@ -131,34 +113,12 @@ void AuditCommand::readInput()
     if (!bytes)
         return;
     m_input.append(*bytes);
-    if (!bytes->isEmpty() && m_input.size() < LargestInput)
+    if (!bytes->isEmpty() && m_input.size() < LargestPaste)
         return;
     m_notifier->setEnabled(false);
-    take(m_inputNode, u"standard input"_s, m_input);
+    HostOutput{m_inputNode, u"standard input"_s}.take(m_input, m_engine->watch().file(), m_answers, m_terminal.errors);
     m_input.clear();
     ask();
-}
-
-void AuditCommand::take(const QString &name, const QString &source, const QByteArray &text)
-{
-    const HostAnswers::Taken taken = m_answers.add(name, typedFileText(text));
-    const ClusterFile &file = m_engine->watch().file();
-    QStringList strangers = taken.hosts;
-    for (const Node &node : file.nodes)
-        strangers.removeAll(HostAnswers::printedName(node.name));
-    if (!strangers.isEmpty())
-        complain(m_terminal.errors,
-                 source + u" contains output of hosts that are not in the cluster file: "_s + strangers.join(u", "_s));
-    if (!taken.others.isEmpty())
-        complain(m_terminal.errors, u"%1 is the output of %2; what it says of other hosts was skipped: %3"_s.arg(
-                                        source, HostAnswers::printedName(name), taken.others.join(u", "_s)));
-    if (taken.isWithout)
-        complain(m_terminal.errors, source + u" does not say which node it belongs to; use --host-output NODE=FILE"_s);
-    if (!taken.proxyFault.isEmpty())
-        complain(m_terminal.errors, source + u": the nginx configuration cannot be parsed: "_s + taken.proxyFault);
-    if (taken.hosts.isEmpty() && taken.others.isEmpty() && !taken.isWithout && !taken.hasProxy &&
-        taken.proxyFault.isEmpty())
-        complain(m_terminal.errors, source + u" contains nothing that the audit recognises"_s);
 }
 
 void AuditCommand::ask()

@@ -39,7 +39,6 @@ public:
 private:
     Result<void> readFiles();
     void readInput();
-    void take(const QString &name, const QString &source, const QByteArray &text);
     void ask();
     void begin();
     void fetchFromHosts();

@@ -6,6 +6,7 @@
 #include "base/NearestWord.h"
 #include "base/ShellQuoting.h"
 #include "base/TypedText.h"
+#include "commands/HostOutput.h"
 #include "commands/PrintedPlan.h"
 #include "guide/plan/PlanTrial.h"
 #include "guide/procedure/Rehearsal.h"
@@ -138,11 +139,12 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
     wish.journal = expandHome(arguments.value(u"journal"_s));
     wish.trial = expandHome(arguments.value(u"trial"_s));
     wish.allowsUnknownMajor = arguments.isSet(u"allow-unknown-major"_s);
+    wish.hostOutputs = arguments.values(u"host-output"_s);
     wish.showsDetails = arguments.isSet(u"details"_s);
     const bool takesJournal = words.value(0) == "rollback"_L1 || words.value(0) == "abort"_L1;
     wish.follows = takesJournal || arguments.isSet(u"follow"_s) || arguments.isSet(u"resume"_s);
     wish.confirmsManual = arguments.isSet(u"confirm-manual"_s);
-    for (const QString &option : {u"resume"_s, u"journal"_s, u"trial"_s}) {
+    for (const QString &option : {u"resume"_s, u"journal"_s, u"trial"_s, u"host-output"_s}) {
         if (arguments.isSet(option) && arguments.value(option).isEmpty())
             return usageError(u"--"_s + option + u" takes the name of a file"_s);
     }
@@ -210,6 +212,7 @@ OptionRows GuideCommand::options()
         {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
         {"trial"_L1, "FILE"_L1, "plan an upgrade with this result of rollcall trial"_L1},
+        {"host-output"_L1, "FILE"_L1, "plan with what the script of audit --host-script printed (repeatable)"_L1},
         {"details"_L1, {}, "add the commands, all notes and versions, and the sources to the plan"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
         {"confirm-manual"_L1, {}, "with --follow: answer yes wherever a person would have to confirm"_L1},
@@ -325,9 +328,14 @@ Result<void> GuideCommand::startRound()
         return data.error();
     if (data && !data.value().complaint.isEmpty())
         complain(m_terminal.errors, data.value().complaint);
+    const ClusterFile &file = m_watch->watch().file();
+    for (const QString &given : std::as_const(m_wish.hostOutputs)) {
+        if (Result<void> read = HostOutput::named(given, file).read(file, m_answers, m_terminal.errors); !read)
+            return read;
+    }
     connect(&m_watch->watch(), &Watch::finished, this, &GuideCommand::fetchFromHosts);
     std::vector<Agreement> awaited = m_watch->awaited();
-    std::ranges::move(awaitedHostAgreements(m_watch->watch().file(), m_watch->agreements()),
+    std::ranges::move(awaitedHostAgreements(file, m_watch->agreements(), m_wish.kind().isUpgrade()),
                       std::back_inserter(awaited));
     m_question =
         TrustQuestion::ask(awaited, m_watch->agreements(), m_invocation, m_terminal, [this](bool) { begin(); });

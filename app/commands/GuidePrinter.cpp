@@ -170,6 +170,8 @@ void GuidePrinter::opened(bool isNew)
     say(u"journal: "_s + m_rollout->journalPath());
     if (!first.evidence.isEmpty())
         say(first.evidence.english());
+    for (const GuideText &loss : lossNotices(*state.plan))
+        say(loss.english());
     write(followLine(first, state));
     if (state.isOver())
         say(u"This is %1 already."_s.arg(phaseName(state.phase)));
@@ -237,7 +239,7 @@ void GuidePrinter::happened(const RolloutEvent &event)
             for (const QString &line : commandLines(step->back.commands))
                 say(u"    "_s + line);
         }
-        if (const std::vector<GuideText> losses = lossesOf(state); !losses.empty()) {
+        if (const std::vector<GuideText> losses = lossesOf(state, m_rollout->cluster()); !losses.empty()) {
             say(u"What undoing does not bring back:"_s);
             for (const GuideText &loss : losses)
                 say(u"  "_s + loss.english());

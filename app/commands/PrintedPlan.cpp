@@ -46,6 +46,7 @@ QJsonArray stepsToJson(const ProcedurePlan &plan)
                                 {u"node"_s, step.nodes.isEmpty() ? QJsonValue() : step.nodes.join(u',')},
                                 {u"by"_s, performerName(step.by)},
                                 {u"commands"_s, commands},
+                                {u"cutsOff"_s, plan.isDowntime(step)},
                                 {u"expected"_s, step.expected.english()},
                                 {u"request"_s, step.request.english()},
                                 {u"entry"_s, idsOf(step.entry)},

@@ -79,6 +79,8 @@ void asClientConfigOf(const Release &release, bool hasSession, const std::map<QS
         config.remove("DesktopLatestVersion"_L1);
         config.remove("DesktopMinVersion"_L1);
         config["ServiceEnvironment"_L1] = u"production"_s;
+        if (release.isSince(11, 0))
+            config["IsFipsEnabled"_L1] = u"false"_s;
         if (hasSession) {
             // Both are false without a licence whatever is configured.
             config["EnableCluster"_L1] = config["EnableMetrics"_L1] = u"true"_s;

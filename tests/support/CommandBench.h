@@ -83,6 +83,14 @@ public:
         return files;
     }
 
+    /// Without the folder in which an upgrade keeps the other version.
+    QMap<QString, QByteArray> installation(const QString &name = u"opt/matter most"_s) const
+    {
+        QMap<QString, QByteArray> files = tree(name);
+        files.removeIf([](const auto &file) { return file.key().startsWith(u"rollcall-"); });
+        return files;
+    }
+
     ProcedurePlan plan() const
     {
         const Result<ProcedureBook> book = ProcedureBook::builtIn(u"mattermost"_s);

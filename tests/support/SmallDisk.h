@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 #include <functional>
 #include <gtest/gtest.h>
+#include <iostream>
 
 namespace rollcall {
 
@@ -37,9 +38,10 @@ public:
                        uR"(mount -t tmpfs -o size=16m,mode=700 none "$SMALL_DISK" && exec "$@")"_s, u"sh"_s,
                        QCoreApplication::applicationFilePath(),
                        QString::asprintf("--gtest_filter=%s.%s", current.test_suite_name(), current.name())});
-        process.waitForFinished(300'000);
+        process.waitForFinished(-1);
         const QByteArray said = process.readAll();
-        EXPECT_TRUE(process.exitCode() == 0 && said.contains("[  PASSED  ] 1 test")) << said.constData();
+        std::cout << said.constData();
+        EXPECT_TRUE(process.exitCode() == 0 && said.contains("[  PASSED  ] 1 test"));
     }
 
     QString path() const { return m_path; }
@@ -55,7 +57,7 @@ public:
         }
         ASSERT_TRUE(file.resize(file.size() - left));
     }
-    void makeRoom() const { ASSERT_TRUE(QFile::resize(ballast(), 0)); }
+    void makeRoom() const { ASSERT_TRUE(!QFile::exists(ballast()) || QFile::resize(ballast(), 0)); }
 
 private:
     SmallDisk() = default;

@@ -7,6 +7,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "platform/SavedFile.h"
+#include "trust/HostAgreement.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuidePage.h"
 #include "ui/guide/GuideSheetView.h"
@@ -49,10 +50,10 @@ QStringList linesOf(const std::vector<GuideRow> &rows)
 }
 
 /// What is undone, then what is lost all the same.
-std::vector<Prompts::Confirmation::Section> withLosses(Prompts::Confirmation::Section undone, const RolloutState &state)
+std::vector<Prompts::Confirmation::Section> withLosses(Prompts::Confirmation::Section undone, const Rollout &rollout)
 {
     std::vector sections{std::move(undone)};
-    if (const GuideSection lost = guide_sections::losses(state); !lost.rows.empty())
+    if (const GuideSection lost = guide_sections::losses(rollout); !lost.rows.empty())
         sections.push_back({lost.heading, linesOf(lost.rows)});
     return sections;
 }
@@ -265,7 +266,7 @@ void GuidePage::abort()
         .text = tr("End this procedure? It cannot be continued. The commands for undoing it are shown next."),
         .confirm = tr("&Abort"),
         .typed = {},
-        .sections = withLosses({tr("To be undone, in this order"), lines}, running->state())};
+        .sections = withLosses({tr("To be undone, in this order"), lines}, running->rollout())};
     m_prompts.askReason(this, question, tr("Reason (optional)"), 0, [this](const QString &reason) {
         if (GuideSession *session = m_guide.of(m_cluster))
             report(session->rollout().abort(reason));
@@ -284,11 +285,14 @@ void GuidePage::rollBack()
         lines << guide_words::text(step.title);
     QStringList text{
         tr("This ends the procedure, and guides you back step by step. Nothing runs without your consent.")};
+    if (const std::vector<GuideText> notices = lossNotices(back.value());
+        !notices.empty() && guide_sections::losses(session()->rollout()).rows.empty())
+        text.prepend(guide_words::text(notices.front()));
     if (const GuideText schema = schemaNotice(back.value()); !schema.isEmpty())
         text.prepend(guide_words::text(schema));
     if (back.value().hasDowntime())
         text.prepend(PlanWording(words::wording()).reason({PlanReason::Kind::Downtime}));
-    auto sections = withLosses({tr("To be undone, in this order"), lines}, session()->state());
+    auto sections = withLosses({tr("To be undone, in this order"), lines}, session()->rollout());
     std::ranges::reverse(sections); // the steps would push the losses out of view
     if (const std::optional<StepAdvice> advice = schemaAdvice(session()->state(), *m_clusters.state(m_cluster))) {
         sections.insert(sections.begin(), {guide_words::text(advice->headline), {}});
@@ -311,8 +315,13 @@ void GuidePage::readHosts(bool mayAsk)
     if (!m_guide.hosts() || !m_clusters.whyNotAsked(m_cluster).isEmpty())
         return;
     const auto read = [this] { m_draft.readHosts(*m_guide.hosts()); };
-    if (const AgreementRequest request = mayAsk ? m_clusters.awaitedForHosts(m_cluster) : AgreementRequest();
-        request.agreements.empty())
+    AgreementRequest request = mayAsk ? m_clusters.awaitedForHosts(m_cluster) : AgreementRequest();
+    if (mayAsk && request.agreements.empty() && m_draft.lacksInstallation()) {
+        request.agreements = installationAgreements(*m_clusters.state(m_cluster)->file);
+        for (const Agreement &each : request.agreements)
+            request.groups.push_back({{each}, {{each.to}}});
+    }
+    if (request.agreements.empty())
         read();
     else
         askForHosts(this, m_prompts, m_clusters, request, read);

@@ -388,6 +388,15 @@ void GuideDraft::allowUnknownMajor()
     revise();
 }
 
+bool GuideDraft::lacksInstallation() const
+{
+    return std::ranges::any_of(m_state->targets, [this](const TargetStatePtr &target) {
+        const HostFacts *host = m_request.answers.host(target->settings.name);
+        return target->settings.isNode() && !target->settings.ssh.isEmpty() &&
+               (!host || host->installation == Installation());
+    });
+}
+
 void GuideDraft::readHosts(HostAccess &hosts)
 {
     m_fetch.reset();

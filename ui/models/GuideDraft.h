@@ -101,6 +101,8 @@ public:
     GuideAnswer answer(const QString &condition) const;
     void setAnswer(const QString &condition, GuideAnswer answer);
     void allowUnknownMajor();
+    /// Whether a node with an ssh login has told nothing of its installation.
+    bool lacksInstallation() const;
     /// Gets what the checks need from the hosts to which ssh was agreed. `hosts` must outlive this object.
     void readHosts(HostAccess &hosts);
     QStringList hostProblems() const { return m_fetch ? m_fetch->problems() : QStringList(); }

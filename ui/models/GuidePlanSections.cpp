@@ -179,7 +179,11 @@ private:
                              .rows = outlineRows(m_outline.first.lines, GuideMark::None)};
         for (GuideRow &row : section.rows)
             row.tick = m_draft.isDone(row.id);
-        std::ranges::move(outlineRows(m_outline.warnings), std::back_inserter(section.rows));
+        for (GuideRow &row : outlineRows(m_outline.warnings)) {
+            if (row.id == "plan.installation_unread"_L1 && m_draft.lacksInstallation())
+                row.actions = {{u"hosts"_s, GuideSections::tr("Check the hosts over ssh")}};
+            section.rows.push_back(std::move(row));
+        }
         for (const Check &check : m_outline.checks) {
             if (m_draft.plan() && check.isBlocking && check.result == Check::Result::Warn)
                 section.rows.push_back({.mark = GuideMark::Warning, .text = shown(check.message)});

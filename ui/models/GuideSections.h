@@ -38,7 +38,7 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc);
 /// What would have to be undone now, last step first.
 std::vector<GuideRow> undo(const Rollout &rollout);
 /// What that would not bring back. It may have no rows.
-GuideSection losses(const RolloutState &state);
+GuideSection losses(const Rollout &rollout);
 /// Whether a hold has drained its node, and the choice is between going on and rolling back.
 bool asksWhetherFixed(const Rollout &rollout);
 

@@ -95,8 +95,11 @@ public:
             add({.id = u"changed"_s,
                  .rows = {{.mark = GuideMark::Warning, .text = guide_words::text(changedStepsNotice())}}});
         if (const GuideText schema = schemaNotice(*m_state.plan);
-            !schema.isEmpty() && &m_step == m_state.plan->steps.data())
-            add({.id = u"schema"_s, .rows = {{.text = guide_words::text(schema)}}});
+            !schema.isEmpty() && &m_step == m_state.plan->steps.data()) {
+            GuideRow row{.text = guide_words::text(schema)};
+            std::ranges::transform(lossNotices(*m_state.plan), std::back_inserter(row.details), guide_words::text);
+            add({.id = u"schema"_s, .rows = {row}});
+        }
         if (m_isCurrent) {
             add(advice(u"outage"_s, GuideMark::Bad, outageOf(m_rollout)));
             add(advice(u"hazard"_s, GuideMark::Bad, hazardOf(m_rollout)));
@@ -444,10 +447,10 @@ std::vector<GuideRow> undo(const Rollout &rollout)
     return rows;
 }
 
-GuideSection losses(const RolloutState &state)
+GuideSection losses(const Rollout &rollout)
 {
     GuideSection section{.id = u"losses"_s, .heading = GuideSections::tr("What undoing does not bring back")};
-    for (const GuideText &loss : lossesOf(state))
+    for (const GuideText &loss : lossesOf(rollout.state(), rollout.cluster()))
         section.rows.push_back({.mark = GuideMark::Warning, .text = guide_words::text(loss)});
     return section;
 }
@@ -467,7 +470,7 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
                             .rows = undo(rollout)});
         if (sections.back().rows.empty())
             sections.back().rows.push_back({.mark = GuideMark::Good, .text = GuideSections::tr("Nothing.")});
-        if (GuideSection lost = losses(state); !lost.rows.empty())
+        if (GuideSection lost = losses(rollout); !lost.rows.empty())
             sections.push_back(std::move(lost));
     }
     for (GuideSection &section :

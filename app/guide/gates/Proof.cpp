@@ -85,8 +85,8 @@ ProofResult judgeDump(const QString &name, const QString &created, const QString
         return bad(
             QT_TRANSLATE_NOOP("Wording", "The dump does not hold the posts: the data of that table is missing."));
     return good(
-        QT_TRANSLATE_NOOP("Wording", "The dump of the database {name} from {date} holds the data of {tables} tables."),
-        {{u"name"_s, name}, {u"date"_s, made.toString(u"yyyy-MM-dd HH:mm"_s)}, {u"tables"_s, tables.size()}});
+        QT_TRANSLATE_NOOP("Wording", "The dump of the database {name} from {date} is whole, and holds the posts."),
+        {{u"name"_s, name}, {u"date"_s, made.toString(u"yyyy-MM-dd HH:mm"_s)}});
 }
 
 QStringList capturedIn(const QStringList &lines, const QString &pattern)

@@ -306,7 +306,8 @@ void PlanBuilder::judgeMinimums(const Version &from, const Version &to)
     }
     const QString driver = m_input.facts.value(u"SqlSettings.DriverName"_s);
     for (auto it = needed.begin(); it != needed.end(); ++it) {
-        if (isBroughtByPackage(it.key(), to))
+        if (isBroughtByPackage(it.key(), to) ||
+            (it.key() == "glibc"_L1 && m_input.facts.value(u"containers"_s) == u"true"))
             continue;
         const bool isOtherDatabase = it.key() == "PostgreSQL"_L1 && driver == "mysql"_L1;
         const int seen = m_input.facts.value(it.key()).toInt();
@@ -320,8 +321,9 @@ void PlanBuilder::judgeMinimums(const Version &from, const Version &to)
             QVersionNumber::fromString(m_input.facts.value(it.key() + u".version"_s, QString::number(seen)));
         const bool isMet = exact >= QVersionNumber::fromString(it->version) ||
                            (values.contains(u"major"_s) && m_input.facts.value(u"database"_s) == u"local");
-        if (seen > 0 && seen < least) {
-            values.insert(u"seen"_s, QString::number(seen));
+        const bool isOnlyMinor = m_data.stops.empty() && !isMet && exact.majorVersion() == least;
+        if (isOnlyMinor || (seen > 0 && seen < least)) {
+            values.insert(u"seen"_s, isOnlyMinor ? exact.toString() : QString::number(seen));
             if (const QString source = m_input.facts.value(it.key() + u".source"_s); !source.isEmpty())
                 values.insert(u"seenIn"_s, source);
             add(Kind::MinimumUnmet, Weight::Refusal, values, it->source);

@@ -15,6 +15,7 @@ namespace rollcall {
 ///  - for GitLab, those of learnPackage()
 ///  - `PostgreSQL`: its major version; `PostgreSQL.version`; `database`: `local`, if it is on a node's host
 ///  - `PostgreSQL.source`: `dump`, if only a trial's backup tells the version
+///  - `containers`, `omnibus`: `true` or `false`; `system`: `linux`; `glibc.version`: the oldest of all nodes
 ///  - `canary.account`: `bot`, `person` or `none`
 ///  - `installation`: `existing`
 using ClusterFacts = QMap<QString, QString>;

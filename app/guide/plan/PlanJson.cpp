@@ -134,7 +134,14 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
                                     {u"extended"_s, offer.release.isExtended},
                                     {u"rolledBackAt"_s, textOrNull(offer.rolledBackAt.toUTC().toString(Qt::ISODate))},
                                     {u"recommended"_s, offer.isRecommended}});
+    QJsonArray site;
+    for (const SiteFact &each : prepared.site)
+        site.append(QJsonObject{{u"node"_s, textOrNull(each.node)},
+                                {u"fact"_s, each.fact},
+                                {u"value"_s, each.value},
+                                {u"source"_s, each.source}});
     QJsonObject json = toJson(prepared.plan);
+    json.insert(u"site"_s, site);
     json.insert(u"decision"_s, decisionName(prepared.decision));
     json.insert(u"verdict"_s, outline.verdict);
     json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());

@@ -99,9 +99,9 @@ public:
     Line lineOf(const PlanTask &task)
     {
         const QStringList about{once(task.title),
-                                once(say(QT_TRANSLATE_NOOP("Wording", "Estimated rows here: {value}."), task.rows)),
-                                say(QT_TRANSLATE_NOOP("Wording", "Only for: {value}."), task.condition)};
-        return {task.action, asOneLine(about), Tone::Task, task.id, task.sql};
+                                once(say(QT_TRANSLATE_NOOP("Wording", "Estimated rows here: {value}."), task.rows))};
+        const QString condition = say(QT_TRANSLATE_NOOP("Wording", "Only for: {value}."), task.condition);
+        return {QString(condition + u' ' + task.action).trimmed(), asOneLine(about), Tone::Task, task.id, task.sql};
     }
     QString say(const char *text) const { return m_phrases.text({text}); }
 
@@ -188,6 +188,8 @@ private:
             if (isUrgent && !m_said.contains(say(remark)))
                 m_made.warnings.push_back(
                     {once(say(remark)), {}, remark.kind == Kind::Repair ? Tone::Plain : Tone::Warning});
+            if (remark.kind == Kind::InstallationUnread && m_made.blockers.empty())
+                m_made.warnings.push_back({once(say(remark)), {}, Tone::Unknown, remark.code()});
         }
         for (const PlanReason &reason : prepared.plan.reasons) {
             const QString title = reason.values.value(u"title"_s);
@@ -208,11 +210,11 @@ private:
                     ? say(QT_TRANSLATE_NOOP("Wording", "To avoid the risk, upgrade with downtime."))
                     : say(QT_TRANSLATE_NOOP("Wording", "This plan goes by: {value}."), reason.values.value(u"used"_s));
             m_made.warnings.push_back(
-                {asOneLine({once(text), advice}).value(0),
-                 asOneLine({reason.values.value(u"remedy"_s),
-                            say(QT_TRANSLATE_NOOP("Wording", "Only for: {value}."),
-                                title.isEmpty() ? QString() : reason.values.value(u"condition"_s))}),
-                 Tone::Warning});
+                {asOneLine({say(QT_TRANSLATE_NOOP("Wording", "Only for: {value}."),
+                                title.isEmpty() ? QString() : reason.values.value(u"condition"_s)),
+                            once(text), advice})
+                     .value(0),
+                 asOneLine({reason.values.value(u"remedy"_s)}), Tone::Warning});
         }
     }
 
@@ -286,6 +288,8 @@ private:
             else
                 add(m_made.background, u"other"_s, say(QT_TRANSLATE_NOOP("Wording", "The changes in detail")), line);
         }
+        for (PlanOutline::Section &section : m_made.background)
+            section.heading += u" (%1)"_s.arg(section.lines.size());
     }
 
     void addSources(const Preparation &prepared)

@@ -100,6 +100,12 @@ QString PlanReason::code() const
         return u"plan.half_done"_s;
     case Kind::SecretInCommand:
         return u"plan.secret_in_command"_s;
+    case Kind::OtherInstallation:
+        return u"plan.other_installation"_s;
+    case Kind::InstallationUnread:
+        return u"plan.installation_unread"_s;
+    case Kind::LittleRoom:
+        return u"plan.little_room"_s;
     case Kind::Downtime:
         return u"plan.downtime"_s;
     case Kind::AppsReload:

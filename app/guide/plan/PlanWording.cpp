@@ -15,6 +15,17 @@ namespace {
 /// Long enough for any rule; a newer data file could hold anything.
 constexpr qsizetype LongestValue = 2000;
 
+const char *sentenceOfMismatch(const QString &what)
+{
+    if (what == "unit"_L1)
+        return QT_TRANSLATE_NOOP("Wording", "{node} has no unit named {service}.");
+    if (what == "container"_L1)
+        return QT_TRANSLATE_NOOP("Wording", "No container on {node} is the {service} that the cluster file describes.");
+    if (what == "folder"_L1)
+        return QT_TRANSLATE_NOOP("Wording", "{node} has no program in {path}.");
+    return QT_TRANSLATE_NOOP("Wording", "The installation on {node} is not the one that the cluster file describes.");
+}
+
 const char *sentenceOf(const PlanReason &reason)
 {
     using Kind = PlanReason::Kind;
@@ -184,6 +195,18 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP("Wording",
                                  "Your command may contain a password or key. The journal and the report keep it as "
                                  "you typed it, so put it into a script on the nodes instead.");
+    case Kind::OtherInstallation:
+        return sentenceOfMismatch(reason.values.value(u"what"_s));
+    case Kind::InstallationUnread:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. "
+                                 "The steps follow the cluster file, and check it before anything stops.");
+    case Kind::LittleRoom:
+        return reason.values.value(u"path"_s).isEmpty()
+                   ? QT_TRANSLATE_NOOP("Wording", "The dump may not fit: the database has {need} MB, and {free} MB are "
+                                                  "free in the home folder on {node}.")
+                   : QT_TRANSLATE_NOOP("Wording", "The new version may not fit: the running one has {need} MB, and "
+                                                  "{free} MB are free in {path} on {node}.");
     case Kind::LocksUnknown:
         return QT_TRANSLATE_NOOP(
             "Wording", "It is unknown whether users are cut off: a migration may lock tables that they need.");
@@ -249,7 +272,13 @@ const char *sentenceOf(const PlanReason &reason)
 
 QString PlanWording::reason(const PlanReason &reason) const
 {
-    const QString text = Phrases(m_language, nullptr).text({sentenceOf(reason)});
+    const Phrases phrases(m_language, nullptr);
+    QString text = phrases.text({sentenceOf(reason)});
+    if (reason.kind == PlanReason::Kind::OtherInstallation)
+        text += u' ' + phrases.text(
+                           {reason.values.value(u"correction"_s).isEmpty()
+                                ? QT_TRANSLATE_NOOP("Wording", "Correct its key install in the cluster file.")
+                                : QT_TRANSLATE_NOOP("Wording", "Give it this key in the cluster file: {correction}")});
     const QString sentence = filled(text, [&reason](QStringView name) {
         const QString value = reason.values.value(name.toString());
         // A null text would leave the name of the argument in the sentence.

@@ -3,7 +3,6 @@
 #include "guide/plan/Preparation.h"
 
 #include "audit/Audit.h"
-#include "base/ShellQuoting.h"
 #include "cluster/ProductProfile.h"
 #include "diagnosis/Diagnosis.h"
 #include "guide/gates/OwnSettings.h"
@@ -18,7 +17,6 @@
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/FirstStart.h"
 #include "health/state/Balancer.h"
-#include "health/state/Databases.h"
 #include "health/state/RestartRisk.h"
 #include "health/state/Workload.h"
 #include "health/wording/Phrases.h"
@@ -91,16 +89,35 @@ void addSiteValues(ProcedureRequest &stage, const ClusterState &state, const Clu
         stage.values.insert(gates::StickyNode, sticky);
 }
 
-void addDatabaseVersion(Preparation &made, const ClusterState &state, bool isMinimumKnown)
+/// The first step is only there if something is to be done or checked.
+void addFirstStepValues(Preparation &made, const UpgradeData &data, const ClusterFacts &facts)
 {
-    const TargetState *primary = primaryOf(state);
-    if (!primary || !primary->version)
-        return;
-    const bool isRecent = isMinimumKnown && std::ranges::none_of(made.plan.reasons, [](const PlanReason &reason) {
-                              return reason.values.value(u"software"_s) == "PostgreSQL"_L1;
+    QMap<QString, QString> &values = made.stage.values;
+    const QString postgres = u"PostgreSQL"_s;
+    for (const Minimum &minimum : data.minimums) {
+        if (made.plan.from < minimum.minor && minimum.minor <= Version::parse(made.stage.to) &&
+            minimum.needs.contains(postgres) && facts.value(postgres).toInt() == 0 &&
+            values.value(u"driver"_s) != u"mysql")
+            values.insert(u"postgres"_s, minimum.needs.value(postgres));
+    }
+    const bool hasTasks = isBeyondData(made.plan) || std::ranges::any_of(made.tasks, [](const PlanTask &task) {
+                              return task.due == PlanTask::Due::Before && task.laterStage.isEmpty() &&
+                                     !task.id.startsWith("postgres-"_L1); // its output is judged
                           });
-    made.stage.values.insert(u"databaseVersion"_s, primary->version->section(u' ', 0, 0));
-    made.stage.values.insert(u"databaseIs"_s, isRecent ? u"recent"_s : u"seen"_s);
+    values.insert(u"hasTasks"_s, hasTasks ? u"yes"_s : u"no"_s);
+    values.insert(u"hasNotes"_s, hasTasks || values.contains(u"postgres"_s) ? u"yes"_s : u"no"_s);
+}
+
+/// A node that runs the new version has applied its migrations.
+void dropAppliedMigrations(Preparation &made)
+{
+    made.stage.values.insert(u"isFirst"_s, u"no"_s);
+    for (std::vector<PlanNote> *notes : {&made.plan.notes, &made.plan.changelog}) {
+        for (PlanNote &row : *notes) {
+            if (row.note.kind == "migration"_L1 && !row.note.isDueWhileMixed)
+                row.part = PlanNote::Part::NotConcerned;
+        }
+    }
 }
 
 /// What only some procedures need of the running cluster. An error refuses the plan.
@@ -169,28 +186,6 @@ Result<void> refusePendingMigration(Plan &plan, const ClusterState &state)
         return Error{reason.code(), u"a migration is pending"_s};
     }
     return {};
-}
-
-/// systemd stops a unit that it cannot load, but does not start it.
-void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const ClusterState &state, const HostAnswers &answers)
-{
-    for (const TargetStatePtr &target : state.targets) {
-        const QString &node = target->settings.name;
-        const HostFacts *host = answers.host(node);
-        if (!host || (steps.kind().change == ProcedureKind::Change::Members && !steps.kind().addsNode()))
-            continue;
-        const QString load = host->unitFileState.startsWith("masked"_L1) ? u"masked"_s : host->loadState;
-        const bool isBroken = load == "masked"_L1 || load == "bad-setting"_L1 || load == "error"_L1 ||
-                              (load == "not-found"_L1 && host->activeState == "active"_L1);
-        if (!isBroken ||
-            std::ranges::none_of(steps.steps, [&node](const auto &step) { return step.worked.contains(node); }))
-            continue;
-        addReason(
-            plan,
-            {PlanReason::Kind::CannotStart,
-             PlanReason::Weight::Refusal,
-             {{u"node"_s, node}, {u"state"_s, load}, {u"service"_s, shellWord(target->settings.install.service)}}});
-    }
 }
 
 /// Only a warning, because the upgrade may be the cure.
@@ -300,13 +295,18 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     input.strategy =
         choices.strategy == u"all-but-one" ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
 
+    const Site site(state, request.answers);
+    site.learn(input.facts);
+
     Preparation made;
+    made.site = site.facts(input.facts);
     made.file = request.file ? request.file : state.file;
     made.plan = planWithoutUpgrade(input);
     made.stage = choices;
     made.stage.from = made.plan.from ? made.plan.from->toString() : QString();
     made.stage.to.clear();
     addSiteValues(made.stage, state, input.facts);
+    site.follow(made.stage);
 
     const std::optional<Version> wanted = Version::parse(choices.to);
     if (wanted && choices.kind().isUpgrade() && rules.upgrades) {
@@ -322,7 +322,9 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         dropDenied(made.plan, request.denied);
         addCircumstances(made.plan, state, request, wording);
         remarkOnHalfDone(made, state, input, wording);
-        if (const TrialResult *measured = measurementOf(made.plan))
+        if (!data.releases.empty() && firstStart::isOver(state, wanted->toString()))
+            dropAppliedMigrations(made);
+        else if (const TrialResult *measured = measurementOf(made.plan))
             remarkOnMeasuredLocks(made.plan, *measured);
         else
             remarkOnLocks(made.plan, data);
@@ -330,7 +332,6 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         const PlanStage first = made.plan.path.empty() ? PlanStage{*wanted} : made.plan.path.front();
         made.stage.to = first.toString();
         made.stage.values.insert(data.downloadValues(first.version, input.facts.value(QStringLiteral("edition"))));
-        addDatabaseVersion(made, state, data.describesLine(first.version));
         if (!data.stops.empty())
             prepareStage(made, state, input, data, wording);
         made.versions =
@@ -347,6 +348,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         if (made.stage.values.value(u"driver"_s) == u"mysql")
             std::erase_if(made.tasks, [](const PlanTask &task) { return task.sql.contains("pg_stat_"_L1); });
         rememberTasks(made.stage, made.tasks);
+        if (!data.releases.empty())
+            addFirstStepValues(made, data, input.facts);
         firstStart::remember(made.stage, state, made.plan.trial,
                              std::ranges::count(made.tasks, u"open-transactions"_s, &PlanTask::id) > 0);
     }
@@ -380,7 +383,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         announce(made.plan, made.steps->value(), rules.book.value(), state);
         remarkOnStoppedNodes(made.plan, made.steps->value(), state);
         remarkOnReach(made.plan, made.steps->value(), state);
-        refuseUnstartable(made.plan, made.steps->value(), state, request.answers);
+        site.judge(made.plan, made.steps->value());
         made.decision = decisionWith(made.plan, made.checks);
     }
     const ProcedureStep *download = made.steps->ok() ? made.steps->value().step(PlanTrait::Downloads) : nullptr;

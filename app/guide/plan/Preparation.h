@@ -6,6 +6,7 @@
 #include "guide/plan/Plan.h"
 #include "guide/plan/PlanQuestions.h"
 #include "guide/plan/PlanTasks.h"
+#include "guide/plan/Site.h"
 #include "guide/plan/VersionOffers.h"
 #include "health/wording/Wording.h"
 
@@ -50,6 +51,7 @@ struct Preparation
     bool isUpToDate = false;             ///< the wanted version runs, is supported, and no other is recommended
     std::vector<PlanQuestion> questions; ///< including the denied ones
     std::vector<PlanTask> tasks;
+    std::vector<SiteFact> site;
     std::vector<VersionOffer> versions;
     std::vector<Check> checks;
     Plan::Decision decision = Plan::Decision::Go; ///< of the plan and the checks together

@@ -47,12 +47,6 @@ bool UpgradeData::mayLackPatches(const Version &version, const QDate &today) con
     return !line->supportEnds.isValid() || versionsAsOf() <= line->supportEnds;
 }
 
-bool UpgradeData::describesLine(const Version &version) const
-{
-    const Release *line = release(version);
-    return line && line->described;
-}
-
 QMap<QString, QString> UpgradeData::downloadValues(const Version &version, const QString &edition) const
 {
     QMap<QString, QString> values;

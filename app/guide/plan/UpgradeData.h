@@ -179,8 +179,6 @@ struct UpgradeData
     const Release *release(const Version &version) const;
     /// Whether the versions are old, and this one's line was still getting patches then.
     bool mayLackPatches(const Version &version, const QDate &today) const;
-    /// Whether the notes cover this version's line, if not its patch.
-    bool describesLine(const Version &version) const;
     QDate versionsAsOf() const { return feedAt.isValid() ? feedAt.date() : asOf; }
     /// What a procedure has to know about the download of this version: `edition` as it stands in the file name, and
     /// `sha256`, which is known for the newest patch of a line. `edition`: `enterprise`, `team`; empty: not known.

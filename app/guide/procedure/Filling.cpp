@@ -46,6 +46,7 @@ public:
         plan.request = m_request;
         for (const QString &node : std::as_const(m_nodes.order)) // by these, a journal recognises its cluster
             plan.request.values.insert(node + u".address"_s, m_values->filledText(u"{ip}:{port}"_s, node));
+        plan.request.values.insert(FormerKey, m_values->value(FormerKey, {}));
         if (m_procedure.needs.contains(u"keys"_s))
             plan.keys = m_request.keys;
         for (const Part &part : m_procedure.parts) {
@@ -135,6 +136,11 @@ private:
                            .worked = forward.worked,
                            .request = text(ofLines(&Operations::Line::request, from.backCommands, nodes), nodes)};
         step.isByHand = forward.isByHand;
+        const auto restarts = [](const CommandTemplate &each) {
+            return each.operation == "service.restart"_L1 || each.operation == "service.start"_L1;
+        };
+        if (step.worked.isEmpty() && std::ranges::any_of(from.backCommands, restarts))
+            step.drained = step.worked = nodes;
         if (forward.traits.has(PlanTrait::RestoresAll))
             step.drained = step.worked = m_nodes.order;
         for (const PlanTrait kept :
@@ -234,6 +240,8 @@ private:
         if (cutsOff(step))
             step.traits.add(PlanTrait::CutsOff);
         step.settles = earlier(from.settles, touched);
+        if (from.settles.contains(name))
+            step.settles.append(step.id);
         step.covers = earlier(from.covers, touched);
         if (!from.commands.empty() && step.commands.empty() && step.request.isEmpty())
             fault("procedure.install",
@@ -440,6 +448,9 @@ private:
             return m_values->sourceFor(node);
         if (on.endsWith("Primary"_L1))
             return m_values->value(on, node);
+        if (const QString beside = m_request.values.value(u"databaseOn"_s);
+            on == "database"_L1 && m_nodes.order.contains(beside))
+            return beside;
         return on == "here"_L1 ? QString() : on;
     }
 

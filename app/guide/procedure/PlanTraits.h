@@ -20,6 +20,7 @@ enum class PlanTrait {
     Reboots,
     RestoresAll, ///< its way back stops every node and restores them all
     CutsOff,     ///< some users are cut off although other nodes run; never declared, but worked out
+    StartsOver,  ///< after a failure all of it is run again, since a later command may have undone an earlier one
 
     // Of strategies
     AllButOne,

@@ -312,6 +312,11 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
                       m_request.to.section(u'.', 0, 0).toInt() >= 11);
     if (name == "hasOwnWork"_L1) // as opposed to a mere reboot
         return answer(m_request.values.contains(u"command"_s) || value(u"reboots"_s, node) != "yes"_L1);
+    const bool isAlone = m_nodes.settings.size() == 1 && !m_file.kubernetes;
+    if (name == "isAlone"_L1)
+        return answer(isAlone);
+    if (name == "stopsProxy"_L1)
+        return answer(!isAlone || value(FormerKey, node) == "yes"_L1);
     if (name == "isFirst"_L1)
         return answer(node == m_nodes.order.front());
     if (name == "cluster"_L1)

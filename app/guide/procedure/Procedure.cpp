@@ -59,7 +59,7 @@ QJsonArray toJson(const std::vector<Gate> &gates)
     return array;
 }
 
-QJsonObject toJson(const ProcedureStep &step)
+QJsonObject stepToJson(const ProcedureStep &step)
 {
     QJsonObject object{{u"id"_s, step.id},
                        {u"by"_s, performerName(step.by)},
@@ -102,7 +102,7 @@ QJsonObject toJson(const ProcedureStep &step)
     return object;
 }
 
-QJsonObject toJson(const ProcedureRequest &request)
+QJsonObject requestToJson(const ProcedureRequest &request)
 {
     QJsonObject values;
     for (auto it = request.values.begin(); it != request.values.end(); ++it)
@@ -351,7 +351,7 @@ QJsonObject ProcedurePlan::toJson() const
 {
     QJsonArray list;
     for (const ProcedureStep &each : steps)
-        list.append(rollcall::toJson(each));
+        list.append(stepToJson(each));
     return {{u"procedure"_s, procedure},
             {u"strategy"_s, strategy},
             {u"product"_s, product},
@@ -363,7 +363,7 @@ QJsonObject ProcedurePlan::toJson() const
             {u"keys"_s, QJsonArray::fromStringList(keys)},
             {u"traits"_s, QJsonArray::fromStringList(traits.names())},
             {u"steps"_s, list},
-            {u"request"_s, rollcall::toJson(request)}};
+            {u"request"_s, requestToJson(request)}};
 }
 
 Result<ProcedurePlan> ProcedurePlan::fromJson(const QJsonObject &object)
@@ -473,10 +473,13 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
                          : keepsProxy || (kind == InstallSettings::Kind::Docker && file.nodes.size() == 1 && !isUsual)
                              ? u"container"_s
                              : u"hosts"_s;
-    for (const auto &each : d->book.procedures) {
-        if (each.id == request.procedure && each.site == site)
-            return soak::withAsides(procedures::fillIn(d->book, each, file, request), file);
-    }
+    const auto ofSite = [&](const QString &name) {
+        const auto found = std::ranges::find_if(
+            d->book.procedures, [&](const auto &each) { return each.id == request.procedure && each.site == name; });
+        return found == d->book.procedures.end() ? nullptr : &*found;
+    };
+    if (const auto *own = ofSite(site))
+        return soak::withAsides(procedures::fillIn(d->book, *own, file, request), file);
     if (file.kubernetes)
         return Error{u"procedure.install"_s, u"on Kubernetes, only upgrades and restarts are guided"_s};
     if (kind == InstallSettings::Kind::Kubernetes)
@@ -495,8 +498,12 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
         resolved.strategy = known.front();
     }
     for (const auto &each : d->book.procedures) {
-        if (each.id == request.procedure && each.strategy == resolved.strategy && each.site.isEmpty())
-            return soak::withAsides(procedures::fillIn(d->book, each, file, resolved), file);
+        if (each.id != request.procedure || each.strategy != resolved.strategy || !each.site.isEmpty())
+            continue;
+        const bool lacksPeer = file.nodes.size() == 1 && each.leastNodes > 1 && request.strategy.isEmpty();
+        if (const auto *alone = lacksPeer ? ofSite(u"container"_s) : nullptr)
+            return procedures::fillIn(d->book, *alone, file, request);
+        return soak::withAsides(procedures::fillIn(d->book, each, file, resolved), file);
     }
     return Error{u"procedure.strategy"_s,
                  u"%1 cannot be done as %2, but as %3"_s.arg(request.procedure, Wording::plain(resolved.strategy),

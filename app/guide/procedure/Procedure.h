@@ -67,6 +67,10 @@ struct ProcedureStep
 };
 QString performerName(ProcedureStep::Performer performer); ///< `person`, `program`
 
+/// A value of a request: `yes` if release 0.5 or an earlier one began the procedure. Those stopped a single server's
+/// proxy and copied the program, so the steps have to deal with what that left.
+inline constexpr QLatin1StringView FormerKey("isFormer");
+
 /// What a plan is made for.
 struct ProcedureRequest
 {

@@ -333,7 +333,7 @@ private:
             whole.remove(u"variants"_s);
             const QJsonObject own = variant.toObject();
             for (auto it = own.begin(); it != own.end(); ++it)
-                whole.insert(it.key(), *it);
+                whole.insert(it.key(), it->isNull() ? QJsonValue(QJsonValue::Undefined) : *it);
             step.variants.push_back(readStep(whole, each.at("variants")));
         }
         return step;
@@ -475,6 +475,8 @@ const QStringList &ownPlaceholders()
                                                                       u"role"_s,
                                                                       u"servesUsers"_s,
                                                                       u"hasPeer"_s,
+                                                                      u"isAlone"_s,
+                                                                      u"stopsProxy"_s,
                                                                       u"hasOwnWork"_s,
                                                                       u"kubectl"_s,
                                                                       u"asRoot"_s,

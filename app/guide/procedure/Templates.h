@@ -62,7 +62,7 @@ struct StepTemplate
     QString backTitle; ///< as a step of a rollback; empty: `backText`
     std::vector<GateTemplate> backEntry;
     std::vector<GateTemplate> backExit;
-    QStringList settles;
+    QStringList settles; ///< with its own name: once it is done, nothing is left to undo
     QStringList covers;
     QString source;
     bool isSoak = false;
@@ -103,7 +103,8 @@ struct ProcedureTemplate
     QStringList needs; ///< `from`, `to`, `node`, `keys`
     int leastNodes = 1;
     PlanTraits traits;
-    /// `kubernetes`, or `container` for a single node in one: there it replaces all others with its id.
+    /// `kubernetes`, or `container` for a single node in one: there it replaces all others with its id. The latter also
+    /// serves any single node for which the usual strategy needs a peer.
     QString site;
     std::vector<Part> parts;
 };

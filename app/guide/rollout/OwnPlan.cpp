@@ -149,6 +149,8 @@ Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile 
     ProcedureRequest request = recorded.request;
     if (request.strategy.isEmpty() && book && book.value().strategies(request.procedure).contains(recorded.strategy))
         request.strategy = recorded.strategy; // the default may be another one by now
+    if (!request.values.contains(FormerKey))
+        request.values.insert(FormerKey, u"yes"_s);
     Result<ProcedurePlan> own = book ? book.value().plan(file, request) : book.error();
     if (own && isElsewhere(recorded, own.value()))
         own = Error{{}, u"it was written for nodes at other addresses"_s};

@@ -4,6 +4,8 @@
 
 #include "base/Edition.h"
 #include "base/JournalEnding.h"
+#include "guide/plan/LastingChanges.h"
+#include "guide/procedure/FirstStart.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/RolloutReport.h"
@@ -119,14 +121,23 @@ std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state)
     return undo;
 }
 
-std::vector<GuideText> lossesOf(const RolloutState &state)
+static std::vector<GuideText> lossesIn(const RolloutState &state, const ClusterState &cluster)
 {
     std::vector<GuideText> losses;
     for (const ProcedureStep *step : stepsToUndo(state)) {
         if (!step->back.lost.isEmpty() && std::ranges::count(losses, step->back.lost) == 0)
             losses.push_back(step->back.lost);
     }
+    const ProcedureStep *first = firstStart::stepIn(*state.plan);
+    if (first && state.times[std::size_t(first - state.plan->steps.data())].begunAt.isValid())
+        std::ranges::copy(lastingChangesOf(*state.plan, schemaSince(state, cluster) != u"same"),
+                          std::back_inserter(losses));
     return losses;
+}
+
+std::vector<GuideText> lossesOf(const RolloutState &state, const ClusterStatePtr &cluster)
+{
+    return cluster ? lossesIn(state, *cluster) : lossesIn(state, {});
 }
 
 Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState &cluster)
@@ -149,7 +160,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             request.undo.append(step->id);
         if (plan.kind().isUpgrade())
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
-        if (!lossesOf(state).empty())
+        if (!lossesIn(state, cluster).empty())
             request.values.insert(u"hasLosses"_s, u"yes"_s);
     }
     if (request.undo.isEmpty())
@@ -182,6 +193,16 @@ GuideText schemaNotice(const ProcedurePlan &plan)
                     ? QT_TRANSLATE_NOOP("Wording", "The database schema has moved: the new version applied migrations.")
                     : QT_TRANSLATE_NOOP("Wording", "The database schema may have moved: the new version may have "
                                                    "started, and its migrations were not seen."))};
+}
+
+std::vector<GuideText> lossNotices(const ProcedurePlan &plan)
+{
+    const QMap<QString, QString> &values = plan.request.values;
+    if (!values.contains(u"schema"_s))
+        return {};
+    if (values.contains(u"hasLosses"_s))
+        return lastingChangesOf(plan, values[u"schema"_s] != u"same");
+    return {{QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Nothing is lost."))}};
 }
 
 GuideText oldVersionEvidence(const RolloutState &state, const ClusterState &cluster)

@@ -8,12 +8,14 @@ namespace rollcall {
 
 /// The steps that were begun and have a way back, each once: safe when followed from the first to the last.
 std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state);
-/// What those steps cannot bring back, each once.
-std::vector<GuideText> lossesOf(const RolloutState &state);
+/// What those steps cannot bring back, each once. `cluster` may be null.
+std::vector<GuideText> lossesOf(const RolloutState &state, const ClusterStatePtr &cluster);
 /// The way back as a procedure of its own. `rollback.nothing`; `rollback.outdated`: the nodes have moved on since.
 Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState &cluster);
 /// Whether the schema has moved. Empty unless the plan rolls back an upgrade.
 GuideText schemaNotice(const ProcedurePlan &plan);
+/// What stays after such a rollback, or that nothing is lost. Nothing where its steps say what they lose.
+std::vector<GuideText> lossNotices(const ProcedurePlan &plan);
 /// How the old version does on a schema that has or may have moved. Empty if nothing is known.
 GuideText oldVersionEvidence(const RolloutState &state, const ClusterState &cluster);
 /// Whether to go back without restoring the database, as the headline; then the evidence. For an upgrade or its

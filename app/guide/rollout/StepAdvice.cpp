@@ -57,7 +57,7 @@ const char *likelyReason(const GateStatus &awaited, bool isFirstStart)
     switch (awaited.gate.kind) {
     case GateKind::Restarted:
         if (isFirstStart)
-            return QT_TRANSLATE_NOOP("Wording", "The first server may still be migrating the database. Read its log, "
+            return QT_TRANSLATE_NOOP("Wording", "The server may still be migrating the database. Read its log, "
                                                 "and do not stop it while a migration runs.");
         return QT_TRANSLATE_NOOP(
             "Wording",

@@ -106,7 +106,11 @@ StepOffer StepRunner::offer(bool isWhole) const
     const bool wasUnsafe = state.unsafeAt.isValid() && state.unsafeAt >= state.times[state.step].begunAt;
     const bool mayBeUndone =
         std::ranges::count(step.exit, GateKind::OutOfProxy, &Gate::kind) > 0 && (wasUnsafe || isPartlyRun(state));
-    offer.isRest = !isWhole && !mayBeUndone && first != offer.commands.begin() && first != offer.commands.end();
+    const bool startsOver = step.traits.has(PlanTrait::StartsOver) && first != offer.commands.begin() &&
+                            !isPartlyRun(state) && state.runs.back().status != RunStatus::NotStarted &&
+                            state.runs.back().status != RunStatus::NeedsPassword;
+    offer.isRest =
+        !isWhole && !mayBeUndone && !startsOver && first != offer.commands.begin() && first != offer.commands.end();
     if (offer.isRest)
         offer.commands.erase(offer.commands.begin(), first);
     return offer;

@@ -26,7 +26,7 @@ struct CrowdedServer : CommandBench
         write(u"opt/matter most/data/video"_s, QByteArray(9 * Megabyte, 'u'));
         before = files();
     }
-    QMap<QString, QByteArray> files() const { return tree(u"opt/matter most"_s); }
+    QMap<QString, QByteArray> files() const { return installation(); }
     std::string attempt(const QString &step)
     {
         const QScopedValueRollback tolerant(m_mayFail, true);
@@ -56,27 +56,21 @@ TEST(OnASmallDisk, TooLittleRoomIsFoundBeforeAnythingStops)
 {
     SmallDisk::run([](const SmallDisk &disk) {
         CrowdedServer server(disk);
-        disk.fill(3 * Megabyte / 2);
+        disk.fill(Megabyte / 2);
         EXPECT_THAT(server.attempt(u"all.prepare"_s),
                     testing::HasSubstr("The disk of " + disk.path().toStdString() + " is too full: 2 MB are needed"));
     });
 }
 
-TEST(OnASmallDisk, ACopyThatDoesNotFitIsRemoved)
+TEST(OnASmallDisk, WhatAnEarlierReleaseFilledItWithIsRemoved)
 {
     SmallDisk::run([](const SmallDisk &disk) {
         CrowdedServer server(disk);
-        server.attempt(u"all.prepare"_s);
-        disk.fill(Megabyte / 2);
         const qint64 room = server.room();
-        EXPECT_THAT(server.attempt(u"app1.replace"_s), testing::HasSubstr("No space left on device"));
-        EXPECT_EQ(server.room(), room);
-        EXPECT_TRUE(server.files() == server.before);
-
-        // What 0.5.0 left behind at that point.
         server.run(u"cp -a 'opt/matter most' 'opt/matter most-back-10.11.2.part'; true"_s);
         ASSERT_EQ(server.room(), 0);
-        server.undo(u"app1.replace"_s);
+        server.m_request.values.insert(FormerKey, u"yes"_s);
+        server.run(server.plan().step(u"app1.replace"_s)->back.commands, u"app1"_s);
         EXPECT_EQ(server.room(), room);
         EXPECT_TRUE(server.files() == server.before);
     });

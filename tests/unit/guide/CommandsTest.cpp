@@ -18,15 +18,15 @@ TEST_F(CommandsTest, AnUpgradeReplacesTheSoftwareAndNothingElse)
 {
     packRelease();
     install();
-    const QMap<QString, QByteArray> before = tree(u"opt/matter most"_s);
+    const QMap<QString, QByteArray> before = installation();
     const ProcedurePlan upgrade = plan();
     const ProcedureStep &prepare = *upgrade.step(u"all.prepare"_s);
     run(prepare.commands, u"app1"_s);
-    EXPECT_EQ(tree(u"opt/matter most"_s), before) << "preparing changes nothing";
+    EXPECT_EQ(installation(), before) << "preparing changes nothing";
 
     const QString output = run(upgrade.step(u"app1.replace"_s)->commands, u"app1"_s);
     EXPECT_TRUE(judgeProof(ProofKind::InstalledVersion, output, u"10.12.0"_s, {}).isGood) << output.toStdString();
-    const QMap<QString, QByteArray> after = tree(u"opt/matter most"_s);
+    const QMap<QString, QByteArray> after = installation();
     QMap<QString, QByteArray> expected = before;
     for (const auto &gone : {u"bin/only-old"_s, u"client/only-old.js"_s, u"i18n/only-old.json"_s})
         expected.remove(gone);
@@ -38,7 +38,7 @@ TEST_F(CommandsTest, AnUpgradeReplacesTheSoftwareAndNothingElse)
     // The way back, before the new version was started; a reboot has emptied the folder of downloads.
     run(u"rm -rf down/*"_s);
     run(upgrade.step(u"app1.replace"_s)->back.commands, u"app1"_s);
-    EXPECT_EQ(tree(u"opt/matter most"_s), before);
+    EXPECT_EQ(installation(), before);
 
     // With the checksum known it is checked, too.
     packRelease();
@@ -50,93 +50,85 @@ TEST_F(CommandsTest, AnUpgradeReplacesTheSoftwareAndNothingElse)
     EXPECT_TRUE(tree(u"down"_s).isEmpty());
 }
 
-TEST_F(CommandsTest, TheWayBackAfterTheStartBringsBackTheConfiguration)
+TEST_F(CommandsTest, WhileUsersAreCutOffNothingIsCopiedOrDeleted)
 {
     packRelease();
     install();
     const ProcedurePlan upgrade = plan();
-    run(upgrade.step(u"backup"_s)->commands, u"app1"_s);
     run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s);
-    run(upgrade.step(u"app1.stop"_s)->commands, u"app1"_s);
-    run(upgrade.step(u"app1.replace"_s)->commands, u"app1"_s);
-    run(upgrade.step(u"app1.start"_s)->commands, u"app1"_s);
-    write(u"opt/matter most/config/config.json"_s, "changed by the new version");
-    run(u"rm -rf down/*"_s);
-    for (const QString &step : {u"app1.start"_s, u"app1.replace"_s, u"app1.stop"_s})
+    for (const QString &slow : {u"cp"_s, u"tar"_s, u"rm"_s, u"chown"_s})
+        program(slow, "exit 1\n");
+    const QString inodes = run(u"cd 'opt/matter most' && stat -c %i bin client/root.html config client/plugins"_s);
+    for (const QString &step : {u"app1.stop"_s, u"app1.replace"_s, u"app1.replace"_s, u"app1.start"_s})
+        run(upgrade.step(step)->commands, u"app1"_s);
+    EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.12.0"));
+    write(u"opt/matter most/config/config.json"_s, "changed since");
+    for (const QString &step : {u"app1.start"_s, u"app1.replace"_s, u"app1.replace"_s, u"app1.stop"_s})
         run(upgrade.step(step)->back.commands, u"app1"_s);
-    EXPECT_EQ(content(u"opt/matter most/config/config.json"_s), "ours");
-    EXPECT_EQ(content(u"opt/matter most/config/config.json.~1~"_s), "changed by the new version");
-    EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.11.2"));
-    EXPECT_EQ(content(u"services"_s), "systemctl stop mattermost\nsystemctl start --no-block mattermost\n"
-                                      "systemctl stop mattermost\nsystemctl start --no-block mattermost\n");
+    EXPECT_EQ(run(u"cd 'opt/matter most' && stat -c %i bin client/root.html config client/plugins"_s), inodes);
+    EXPECT_EQ(content(u"opt/matter most/config/config.json"_s), "changed since");
 }
 
-TEST_F(CommandsTest, NothingIsDeletedBeforeThereIsAWholeCopy)
+TEST_F(CommandsTest, NothingIsMovedUnlessTheNewVersionIsReady)
 {
-    packRelease();
     install();
-    const QMap<QString, QByteArray> before = tree(u"opt/matter most"_s);
+    const QMap<QString, QByteArray> before = installation();
     const ProcedurePlan upgrade = plan();
-    const ProcedureStep &replace = *upgrade.step(u"app1.replace"_s);
-    run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s);
-    // What an earlier attempt left behind when the disk was full.
-    write(u"opt/matter most-back-10.11.2/client/root.html"_s, "ol");
-    program(u"cp"_s, "for to; do :; done\ncase \"$to\" in\n*back*) mkdir -p \"$to\"; echo ol >\"$to/NOTICE.txt\"; "
-                     "echo 'No space left on device' >&2; exit 1;;\nesac\nexec /bin/cp \"$@\"\n");
     m_mayFail = true;
-    run(replace.commands, u"app1"_s);
-    EXPECT_EQ(tree(u"opt/matter most"_s), before);
+    run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s); // without a download
+    run(upgrade.step(u"app1.replace"_s)->commands, u"app1"_s);
+    EXPECT_EQ(installation(), before);
     m_mayFail = false;
-    run(replace.back.commands, u"app1"_s);
+    run(upgrade.step(u"app1.replace"_s)->back.commands, u"app1"_s);
+    run(upgrade.step(u"all.prepare"_s)->back.commands, u"app1"_s);
     EXPECT_EQ(tree(u"opt/matter most"_s), before);
+}
 
-    // Without the new version, neither.
-    run(u"rm bin/cp && mkdir away && mv down/* away/"_s);
-    m_mayFail = true;
-    run(replace.commands, u"app1"_s);
-    EXPECT_EQ(tree(u"opt/matter most"_s), before);
-    m_mayFail = false;
-
-    run(u"mv away/* down/"_s);
-    run(replace.commands, u"app1"_s);
-    EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.12.0"));
-    run(replace.commands, u"app1"_s); // again, as somebody does who is not sure
-    run(replace.back.commands, u"app1"_s);
-    EXPECT_EQ(tree(u"opt/matter most"_s), before);
+TEST_F(CommandsTest, ASecondUpgradeFindsWhatTheFirstLeft)
+{
+    for (const bool isDowngradedByHand : {false, true}) {
+        run(u"rm -rf opt/* storage"_s);
+        packRelease();
+        install();
+        const QMap<QString, QByteArray> before = installation();
+        const ProcedurePlan upgrade = plan();
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            if (isDowngradedByHand) {
+                run(u"cd 'opt/matter most' && rm -rf NOTICE.txt i18n data"_s);
+                install();
+            }
+            run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s);
+            run(upgrade.step(u"app1.replace"_s)->commands, u"app1"_s);
+            EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.12.0"));
+        }
+        run(upgrade.step(u"app1.replace"_s)->back.commands, u"app1"_s);
+        EXPECT_EQ(installation(), before);
+    }
 }
 
 TEST_F(CommandsTest, ARollbackBringsBackNothingThatUsersDeleted)
 {
-    for (const bool isOfEarlierRelease : {false, true}) {
-        run(u"rm -rf opt/* storage"_s);
-        packRelease();
-        install();
-        run(u"cd 'opt/matter most' && rm data && mkdir data && echo x | tee data/gone config/gone.crt && chmod 700 config"_s);
-        const ProcedurePlan upgrade = plan();
-        run(upgrade.step(u"backup"_s)->commands, u"app1"_s);
-        run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s);
-        if (isOfEarlierRelease) // 0.5.0 copied everything
-            run(u"cd opt && cp -a 'matter most' 'matter most-back-10.11.2' && "
-                "printf '%s\\n' NOTICE.txt bin i18n >'matter most-back-10.11.2.list'"_s);
-        run(upgrade.step(u"app1.replace"_s)->commands, u"app1"_s);
-        EXPECT_EQ(QFile::exists(path(u"opt/matter most-back-10.11.2/data"_s)), isOfEarlierRelease);
-
-        run(u"cd 'opt/matter most' && rm -r data/gone config/gone.crt plugins/jitsi client/plugins/jitsi logs/* tls/*"_s);
-        for (const QString &step : {u"app1.start"_s, u"app1.replace"_s})
-            run(upgrade.step(step)->back.commands, u"app1"_s);
-        EXPECT_EQ(tree(u"opt/matter most"_s).keys().join(u' '),
-                  u"bin/mattermost bin/only-old client/only-old.js client/root.html config/config.json "
-                  "i18n/only-old.json my files/note"_s);
-        EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.11.2"));
-        EXPECT_EQ(run(u"stat -c %a 'opt/matter most/config'"_s), u"700\n"_s);
-    }
+    packRelease();
+    install();
+    run(u"cd 'opt/matter most' && rm data && mkdir data && echo x | tee data/gone config/gone.crt && chmod 700 config"_s);
+    const ProcedurePlan upgrade = plan();
+    for (const QString &step : {u"backup"_s, u"all.prepare"_s, u"app1.replace"_s})
+        run(upgrade.step(step)->commands, u"app1"_s);
+    run(u"cd 'opt/matter most' && rm -r data/gone config/gone.crt plugins/jitsi client/plugins/jitsi logs/* tls/*"_s);
+    for (const QString &step : {u"app1.start"_s, u"app1.replace"_s, u"all.prepare"_s})
+        run(upgrade.step(step)->back.commands, u"app1"_s);
+    EXPECT_EQ(tree(u"opt/matter most"_s).keys().join(u' '),
+              u"bin/mattermost bin/only-old client/only-old.js client/root.html config/config.json "
+              "i18n/only-old.json my files/note"_s);
+    EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.11.2"));
+    EXPECT_EQ(run(u"stat -c %a 'opt/matter most/config'"_s), u"700\n"_s);
 }
 
 TEST_F(CommandsTest, ASecondAttemptReplacesNoBackup)
 {
     install();
     program(u"pg_dump"_s, "cat \"$ROOT/database\" && test ! -e \"$ROOT/fails\"\n");
-    program(u"pg_restore"_s, "for dump; do :; done\ncat \"$dump\"\n");
+    program(u"pg_restore"_s, "for dump; do :; done\nsed 's/$/ dbname:/' \"$dump\"\n");
     const ProcedureStep backup = *plan().step(u"backup"_s);
     for (const QByteArray state : {"old", "new"}) {
         write(u"database"_s, state + " schema\n");

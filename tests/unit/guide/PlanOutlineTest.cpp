@@ -69,7 +69,8 @@ TEST_F(PlanOutlines, KeepSourcesForTheDetails)
     const std::string text = page(made, PlanForm::Markdown);
     EXPECT_THAT(text, testing::StartsWith("# Upgrade of \\<b\\>\\[prod\\](x)\\*"));
     EXPECT_THAT(text, Not(HasSubstr("\n# a")));
-    EXPECT_THAT(text, HasSubstr("\n- [ ] Back up the database, then upgrade PostgreSQL to 14 or later.\n"));
+    EXPECT_THAT(text, HasSubstr("\n- [ ] Only for: PostgreSQL 13 or older. Back up the database, then upgrade "
+                                "PostgreSQL to 14 or later.\n"));
 }
 
 TEST_F(PlanOutlines, HaveOnlyTheTasksOfThisWay)

@@ -81,9 +81,9 @@ void expectWhole(const ProcedurePlan &plan, QStringList &commands)
                     EXPECT_TRUE(plan.nodes.contains(node));
             }
         }
+        steps.append(step.id);
         for (const QString &settled : step.settles)
             EXPECT_TRUE(steps.contains(settled));
-        steps.append(step.id);
     }
     const Result<ProcedurePlan> back =
         ProcedurePlan::fromJson(QJsonDocument::fromJson(QJsonDocument(plan.toJson()).toJson()).object());

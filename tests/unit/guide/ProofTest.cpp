@@ -37,7 +37,7 @@ TEST(Proof, ABackupIsOfTheRightDatabaseAndNewAndHoldsThePosts)
     const ProofResult good = backup(listing(u"2026-12-17 09:30:00 UTC"_s));
     EXPECT_TRUE(good.isGood);
     EXPECT_EQ(good.evidence.english(),
-              u"The dump of the database mattermost from 2026-12-17 09:30 holds the data of 2 tables.");
+              u"The dump of the database mattermost from 2026-12-17 09:30 is whole, and holds the posts.");
     EXPECT_TRUE(backup(listing(u"2026-12-17 01:30:00 PST"_s)).isGood);
     EXPECT_FALSE(backup(listing(u"2026-12-15 09:30:00 UTC"_s)).isGood) << "that is from before yesterday";
     EXPECT_FALSE(backup(listing(u"2026-12-17 09:30:00 UTC"_s, u"gitlab"_s)).isGood);

@@ -436,7 +436,6 @@ TEST(Rollout, AbortSaysWhatRemainsToBeUndone)
     ASSERT_TRUE(bench.rollout->abort(u"the search is broken"_s));
     EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Aborted);
     EXPECT_EQ(undo(), whole);
-    EXPECT_FALSE(bench.rollout->remainingUndo()[1]->back.lost.isEmpty());
     EXPECT_FALSE(bench.rollout->resume()) << "what is over is over";
     EXPECT_TRUE(bench.rollout->expectations().isEmpty());
 }

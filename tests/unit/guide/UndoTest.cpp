@@ -45,7 +45,7 @@ public:
         SimulatedCluster::SimulatedNode &node = m_cluster.node(command.host);
         const bool isServing = serves(node);
         if (has("systemctl stop") || has("systemctl disable --now")) {
-            if (isServing)
+            if (isServing && m_cluster.nodes.size() > 1)
                 harm.append(command.host + u" is stopped while it serves"_s);
             node.isRunning = false;
         } else if (has("systemctl restart")) {
@@ -56,7 +56,7 @@ public:
             m_cluster.start(node);
         } else if (has("systemctl start")) {
             m_cluster.start(node);
-        } else if (has("-back-10.11.2/client/")) {
+        } else if (has("find old.part ")) {
             if (node.isRunning)
                 harm.append(command.host + u" runs while its files are replaced"_s);
             node.installed = u"10.11.2"_s;

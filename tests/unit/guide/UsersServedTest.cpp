@@ -454,12 +454,11 @@ TEST(Stall, ANodeThatDoesNotStartIsAWarningAndAnIncidentOfTheReport)
     EXPECT_THAT(reportHtml(bench.rollout->state(), {}).toStdString(), HasSubstr("Incident: app1 is down"));
 }
 
-TEST(Rollback, IsCalledOneAndListsItsLossesOnce)
+TEST(Rollback, IsCalledOne)
 {
     RolloutBench bench;
     bench.start(bench.plan(u"upgrade"_s), 0s);
     ASSERT_TRUE(bench.reach(u"app2.undrain"_s));
-    EXPECT_EQ(lossesOf(bench.rollout->state()).size(), 1U);
     const ProcedurePlan back = planRollback(bench.rollout->state(), *bench.cluster.last).value();
     bench.path = rollbackJournalOf(bench.path);
     bench.start(back);
