@@ -1,0 +1,479 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "WalkedHosts.h"
+#include "guide/plan/Preparation.h"
+#include "guide/rollout/Rollback.h"
+#include "guide/rollout/RunProofs.h"
+#include "guide/rollout/StepRunner.h"
+#include "guide/soak/Hold.h"
+#include "support/SmallDisk.h"
+#include "unit/guide/RolloutBench.h"
+
+#include <QRegularExpression>
+#include <QUuid>
+#include <random>
+
+namespace rollcall::test {
+
+/// A procedure on a kind of site.
+struct WalkedSite
+{
+    QString procedure;
+    QString strategy;
+    int nodes = 1;
+    InstallSettings::Kind kind = InstallSettings::Kind::Tarball;
+};
+
+enum class Mishap { None, Fails, Killed, FullDisk, CutConnection, KilledGuide, DoesNotStart, ServesBadly };
+enum class WayOn { TryAgain, RollBack, BeginAnew };
+
+struct WalkCase
+{
+    WalkedSite site;
+    QString step = {}; ///< where the mishap is; with `undo-` in it, the procedure is rolled back to get there
+    Mishap mishap = Mishap::None;
+    WayOn way = WayOn::TryAgain;
+    unsigned seed = 0;
+};
+
+/// A person who does what the guide offers, meets one mishap, and notes each rule that is broken.
+class Walker
+{
+public:
+    Walker(const WalkedHosts::Tools &tools, const SmallDisk &disk, WalkCase walk)
+        : m_tools(tools),
+          m_disk(disk),
+          m_walk(std::move(walk)),
+          m_random(m_walk.seed),
+          m_hosts(tools, disk.path(), m_walk.site.kind),
+          m_bench(m_walk.site.nodes, [this](ClusterFile &file) { m_hosts.describe(file); }),
+          m_kind(ProcedureKind::of(m_walk.site.procedure)),
+          m_to(draw(2) == 0 ? WalkedHosts::Minor : WalkedHosts::Patch)
+    {}
+
+    QStringList broken; ///< each begins with the number of its rule
+    QStringList steps;  ///< that were begun, in order
+    QStringList stepsWithCommands;
+
+    void walk()
+    {
+        setUp();
+        bool goesForward = true;
+        if (!attempt()) {
+            rollBack();
+            goesForward = m_walk.way == WayOn::BeginAnew;
+            expectServed(false);
+            mend();
+            if (goesForward && broken.isEmpty() && !attempt())
+                fault(1, u"the second attempt stopped"_s);
+        }
+        m_disk.makeRoom();
+        if (goesForward && broken.isEmpty())
+            expectServed(true);
+        expectFilesKept();
+    }
+
+private:
+    using Node = SimulatedCluster::SimulatedNode;
+
+    int draw(std::size_t count) { return int(m_random() % count); }
+    Rollout &rollout() { return *m_bench.rollout; }
+    const RolloutState &state() { return rollout().state(); }
+    void fault(int rule, const QString &what)
+    {
+        if (const QString line = u"%1: %2"_s.arg(rule).arg(what); !broken.contains(line))
+            broken << line;
+    }
+
+    void setUp()
+    {
+        for (const rollcall::Node &node : m_bench.cluster.bench.file.nodes)
+            m_names << node.name;
+        m_hosts.takeEvents();
+        m_hosts.install(m_names, m_kind.addsNode() ? u"app2"_s : QString());
+        if (m_kind.isRepair())
+            WalkedHosts::write(
+                m_hosts.folder(u"app2"_s),
+                {{u"config/config.json"_s, WalkedHosts::padded(R"({"TeamSettings": {"SiteName": "odd"}})")}});
+        for (const QString &name : std::as_const(m_names)) {
+            Node &node = m_bench.cluster.node(name);
+            node.configHash = m_settings[name] = m_hosts.setting(name);
+            node.isRunning = node.isInProxy = m_hosts.isInProxyFile(name);
+            m_left[name] = usersFiles(name);
+        }
+        m_bench.cluster.uploads = [this](const Node &node) {
+            return m_isBad && m_walk.mishap == Mishap::ServesBadly && isChanged(node.version, node.configHash)
+                       ? Attempts{.broken = 6}
+                       : Attempts{.worked = 6, .seconds = 0.3};
+        };
+        m_isBad = m_walk.mishap >= Mishap::DoesNotStart;
+    }
+    bool isChanged(const QString &version, const QString &setting) const
+    {
+        return version != WalkedHosts::Old || setting == u"after";
+    }
+
+    /// Plans and follows the procedure. False: it is to be rolled back.
+    bool attempt()
+    {
+        GuideRequest request;
+        request.choices = {.procedure = m_walk.site.procedure,
+                           .strategy = m_walk.site.strategy,
+                           .to = m_kind.isUpgrade() ? m_to : QString(),
+                           .node = m_kind.needsName() ? u"app2"_s : QString(),
+                           .values = m_hosts.values(m_names)};
+        if (m_kind.isReconfiguration())
+            request.choices.keys = {u"TeamSettings.SiteName"_s};
+        if (m_kind.isMaintenance())
+            request.choices.values.insert(u"command"_s, u"sudo update-system"_s);
+        request.choices.values.insert(u"sha256"_s, m_tools.checksum(m_to));
+        for (int i = 0; i < 3; ++i)
+            m_bench.cluster.sweep();
+        static const GuideRules rules = GuideRules::load(u"mattermost"_s);
+        const Preparation prepared = prepare(*m_bench.cluster.last, request, rules);
+        if (!prepared.steps->ok()) {
+            fault(1, u"there is no plan: "_s + prepared.steps->error().message);
+            return true;
+        }
+        m_hasAnnouncedDowntime = hasDowntime(prepared.plan);
+        m_schemaBefore = m_bench.cluster.nodes.front().migrations;
+        return follow(prepared.steps->value());
+    }
+
+    void rollBack()
+    {
+        const Result<ProcedurePlan> back = planRollback(state(), *m_bench.cluster.last);
+        if (back)
+            expectTrueAccount(back.value());
+        else if (back.error().code != u"rollback.nothing")
+            fault(1, u"there is no way back: "_s + back.error().message);
+        std::ignore = rollout().abort(u"rollback"_s);
+        if (back) {
+            m_hasAnnouncedDowntime = back.value().hasDowntime();
+            follow(back.value());
+        }
+    }
+
+    /// False: the person turns back.
+    bool follow(const ProcedurePlan &plan)
+    {
+        m_bench.path = m_bench.folder.filePath(u"%1.journal"_s.arg(++m_journals));
+        m_bench.start(plan, 30s);
+        m_runs.clear();
+        for (int turn = 0; turn < 40 * std::ssize(plan.steps); ++turn) {
+            m_bench.look();
+            if (state().isOver())
+                return true;
+            if (!state().current())
+                continue;
+            const ProcedureStep step = *state().current();
+            if (state().phase != RolloutPhase::Entering && !m_runs.contains(step.id) && !begin(step))
+                return false;
+            const bool hasStopped = !runCommands(step) || isStuck();
+            if (hasStopped && !plan.isRollback() && m_walk.way != WayOn::TryAgain)
+                return false;
+            if (hasStopped)
+                tryAgain(step);
+            else
+                answer();
+            if (m_runs.value(step.id) > 3)
+                break;
+        }
+        const auto awaited = std::ranges::find_if_not(rollout().gates(), &GateStatus::passes);
+        fault(1, u"it does not get past %1: %2 %3"_s.arg(
+                     state().current() ? state().current()->id : u"the end"_s,
+                     awaited == rollout().gates().end() ? QString() : awaited->result.evidence.english(), m_failure));
+        return true;
+    }
+
+    /// False: this is where the person turns back, to meet the mishap on the way back.
+    bool begin(const ProcedureStep &step)
+    {
+        m_runs.insert(step.id, 0);
+        steps << step.id;
+        if (!step.commands.empty())
+            stepsWithCommands << step.id;
+        for (const GuideText &text : {step.title, step.why, step.expected, step.back.text, step.back.lost})
+            expectTrue(text);
+        letUsersWork(step);
+        const auto &all = state().plan->steps;
+        const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto &each) { return each.isSoak; });
+        const bool isLast = step.id == (last == all.rend() ? all.back() : *last).id;
+        if (m_walk.step.contains(u"undo-") && m_journals == 1 && isLast)
+            return false;
+        if (m_walk.mishap == Mishap::KilledGuide && step.id == m_walk.step && step.commands.empty() &&
+            !std::exchange(m_hasHappened, true)) {
+            killGuide();
+            return m_walk.way == WayOn::TryAgain || state().plan->isRollback();
+        }
+        return true;
+    }
+
+    /// What is offered, unless that has succeeded. False: something went wrong.
+    bool runCommands(const ProcedureStep &step)
+    {
+        if (step.commands.empty() || m_runs.value(step.id) < 0 || !state().current() ||
+            state().current()->id != step.id)
+            return true;
+        StepRunner runner(rollout(), m_bench.cluster.clock);
+        runner.observe(*m_bench.cluster.last);
+        const StepOffer offer = runner.offer();
+        if (offer.commands.empty() && offer.byHand.empty())
+            return true;
+        ++m_runs[step.id];
+        std::vector<std::size_t> indexes;
+        for (std::size_t i = 0; i < step.commands.size(); ++i) {
+            if (std::ranges::count(offer.commands, i, &StepOffer::Command::index) > 0 ||
+                std::ranges::count(offer.byHand, step.commands[i]) > 0)
+                indexes.push_back(i);
+        }
+        const bool strikes = step.id == m_walk.step && m_walk.mishap < Mishap::DoesNotStart &&
+                             m_walk.mishap != Mishap::None && !std::exchange(m_hasHappened, true);
+        const std::size_t struck = strikes ? indexes[std::size_t(draw(indexes.size()))] : step.commands.size();
+        const bool isDone = std::ranges::all_of(indexes, [&](std::size_t index) {
+            return runCommand(step, index, index == struck ? m_walk.mishap : Mishap::None);
+        });
+        judgeRuns(rollout(), m_bench.cluster.clock.utc());
+        if (isDone)
+            m_runs[step.id] = -1;
+        if (isDone && step.traits.has(PlanTrait::BacksUp))
+            m_backups += backups();
+        return isDone;
+    }
+
+    bool runCommand(const ProcedureStep &step, std::size_t index, Mishap mishap)
+    {
+        CommandRun run{
+            .id = QUuid::createUuid().toString(QUuid::Id128), .step = step.id, .command = index, .login = u"host"_s};
+        EXPECT_TRUE(rollout().recordRun(run));
+        if (mishap == Mishap::FullDisk)
+            m_disk.fill(draw(3) * qint64{4096});
+        const bool isCut = mishap == Mishap::Fails || mishap == Mishap::Killed;
+        run.status = RunStatus::NotStarted;
+        if (mishap != Mishap::CutConnection || draw(2) == 0) {
+            const WalkedHosts::Result result =
+                m_hosts.run(step.commands[index], m_bench.cluster.clock.utc(),
+                            {isCut ? 1 + draw(std::size_t(1 + draw(8))) : 0, mishap == Mishap::Killed});
+            const bool isKilled = result.isKilled || mishap == Mishap::Killed;
+            run.status = mishap == Mishap::CutConnection ? RunStatus::Abandoned
+                         : isKilled                      ? RunStatus::Killed
+                                                         : RunStatus::Exited;
+            run.exitStatus =
+                run.status != RunStatus::Exited ? 0 : std::max(result.status, int(mishap == Mishap::Fails));
+            run.output = result.output;
+            for (const QString &event : m_hosts.takeEvents())
+                apply(event.section(u' ', 0, 0), event.section(u' ', 1));
+        }
+        if (mishap == Mishap::KilledGuide)
+            killGuide();
+        EXPECT_TRUE(rollout().recordRun(run));
+        if (!run.hasSucceeded())
+            m_failure = run.output.left(300);
+        return run.hasSucceeded() && mishap != Mishap::KilledGuide;
+    }
+
+    void killGuide()
+    {
+        m_bench.rollout.reset();
+        m_bench.cluster.sweep(90s);
+        m_bench.continueFrom(m_bench.path);
+        m_bench.look();
+    }
+
+    void apply(const QString &host, const QString &verb)
+    {
+        SimulatedCluster &cluster = m_bench.cluster;
+        if (host == u"proxy") {
+            cluster.isProxyRunning = verb == u"reload" ? cluster.isProxyRunning : verb != u"stop";
+            for (const QString &name : std::as_const(m_names))
+                cluster.node(name).isInProxy = m_hosts.isInProxyFile(name);
+            return expectNobodyCutOff();
+        }
+        Node &node = cluster.node(host);
+        node.fileHash = m_hosts.setting(host);
+        node.installed = m_hosts.installed(host);
+        if (verb == u"reload" && node.isRunning && !node.fileHash.isEmpty())
+            node.configHash = node.fileHash;
+        if (verb == u"stop" || verb == u"restart")
+            node.isRunning = false;
+        expectNobodyCutOff();
+        const bool canStart =
+            !node.installed.isEmpty() && !node.fileHash.isEmpty() &&
+            !(m_isBad && m_walk.mishap == Mishap::DoesNotStart && isChanged(node.installed, node.fileHash));
+        if (!verb.endsWith(u"start") || !canStart)
+            return;
+        const std::vector<int> schema = node.migrations;
+        cluster.start(node);
+        for (Node &each : cluster.nodes)
+            each.migrations = node.version == WalkedHosts::Minor ? each.migrations : schema;
+    }
+
+    bool isStuck()
+    {
+        if (state().isOver() || !m_isBad)
+            return false;
+        const std::optional<StepAdvice> stall = stallOf(rollout(), m_bench.cluster.clock.utc());
+        for (const GuideText &detail : stall ? stall->details : std::vector<GuideText>())
+            expectTrue(detail);
+        return !state().plan->isRollback() && (stall || !soak::holdOf(state()).isEmpty());
+    }
+
+    void mend()
+    {
+        m_disk.makeRoom();
+        m_isBad = false;
+    }
+
+    void tryAgain(const ProcedureStep &step)
+    {
+        const bool wasBad = m_isBad && !state().plan->isRollback();
+        if (wasBad && rollout().canSetAside())
+            EXPECT_TRUE(rollout().setAside());
+        else if (wasBad && m_runs.value(step.id) < 0)
+            m_runs[step.id] = 1;
+        m_isBad = m_isBad && !wasBad;
+        m_disk.makeRoom();
+    }
+
+    void answer()
+    {
+        const GateStatus *question = rollout().question();
+        if (!question ||
+            (!question->isEntry && !state().current()->commands.empty() && m_runs.value(state().current()->id) >= 0))
+            return;
+        const Gate gate = question->gate;
+        expectTrue(gate.question);
+        if (gate.kind == GateKind::Confirmed || (gate.kind != GateKind::Proved && !question->result.isDoubtful))
+            std::ignore = rollout().confirm(gate.id);
+    }
+
+    void letUsersWork(const ProcedureStep &step)
+    {
+        if (m_walk.mishap == Mishap::FullDisk && m_hasHappened)
+            return;
+        for (const QString &name : std::as_const(m_names)) {
+            if (!m_bench.cluster.node(name).isRunning || (m_kind.addsNode() && name == u"app2"))
+                continue;
+            WalkedHosts::Files changed{{u"data/upload %1"_s.arg(steps.size()), step.id.toUtf8()}};
+            if (m_kind.isUpgrade() && step.isSoak) // an administrator saves a setting
+                changed.insert(u"config/config.json"_s, m_left[name][u"config/config.json"_s] + '\n');
+            WalkedHosts::write(m_hosts.folder(name), changed);
+            m_left[name].insert(changed);
+            const QString deleted = u"data/upload %1"_s.arg(steps.size() - 2);
+            QFile::remove(m_hosts.folder(name) + u'/' + deleted);
+            m_left[name].remove(deleted);
+        }
+    }
+
+    // The rules.
+
+    void expectServed(bool isForward)
+    {
+        if (!broken.filter(u"1: "_s).isEmpty())
+            return;
+        for (const QString &name : std::as_const(m_names)) {
+            const Node &node = m_bench.cluster.node(name);
+            const bool isMember =
+                m_kind.change != ProcedureKind::Change::Members || name != u"app2" || m_kind.addsNode() == isForward;
+            if ((node.isRunning && node.isInProxy && m_hosts.isInProxyFile(name) && m_bench.cluster.isProxyRunning) !=
+                isMember)
+                fault(1, name + (isMember ? u" does not serve at the end"_s : u" still serves at the end"_s));
+            const QString version = isForward && m_kind.isUpgrade() ? m_to : WalkedHosts::Old;
+            if (isMember && (node.version != version || m_hosts.installed(name) != version))
+                fault(1, u"%1 does not have all of %2 at the end"_s.arg(name, version));
+            const QString setting = !isForward                   ? m_settings[name]
+                                    : m_kind.isReconfiguration() ? u"after"_s
+                                                                 : u"before"_s;
+            if (isMember && (node.configHash != setting || m_hosts.setting(name) != setting))
+                fault(2, u"%1 does not have the setting \"%2\" at the end"_s.arg(name, setting));
+        }
+    }
+
+    WalkedHosts::Files usersFiles(const QString &node) const
+    {
+        return WalkedHosts::read(m_hosts.folder(node), {u"data"_s, u"logs"_s, u"plugins"_s, u"client/plugins"_s,
+                                                        m_kind.isOfSettings() ? u"data"_s : u"config"_s});
+    }
+    QSet<QByteArray> backups() const
+    {
+        static const QRegularExpression Backup(
+            uR"(\.dump$|\.dump\.~|config-[^/]*(?<!\.part)/(config/)?config\.json$)"_s);
+        QSet<QByteArray> found;
+        for (const WalkedHosts::Files all = m_hosts.all(); const auto &[name, bytes] : all.asKeyValueRange()) {
+            if (name.contains(Backup))
+                found.insert(name.section(u'/', 0, 0).toUtf8() + bytes);
+        }
+        return found;
+    }
+    void expectFilesKept()
+    {
+        for (const QString &name : std::as_const(m_names)) {
+            if (usersFiles(name) != m_left[name] && !(m_kind.addsNode() && name == u"app2"))
+                fault(2, u"the files of %1 are not what its users left"_s.arg(name));
+        }
+        if (!backups().contains(m_backups))
+            fault(2, u"a backup is lost"_s);
+        static const QRegularExpression Leftover(uR"(\.part\b|^\w+/tmp/|/mattermost-(peer|config)\.json)"_s);
+        if (const QStringList left = m_hosts.all().keys().filter(Leftover); !left.isEmpty() && broken.isEmpty())
+            fault(2, u"this was left behind: "_s + left.front());
+    }
+
+    void expectNobodyCutOff()
+    {
+        const SimulatedCluster &cluster = m_bench.cluster;
+        const bool isServed =
+            cluster.isProxyRunning && std::ranges::any_of(cluster.nodes, &Node::isInProxy) &&
+            std::ranges::none_of(cluster.nodes, [](const Node &node) { return node.isInProxy && !node.isRunning; });
+        if (!isServed && !(m_hasAnnouncedDowntime && state().plan->isDowntime(*state().current())))
+            fault(3, u"users are cut off in "_s + state().current()->id);
+    }
+
+    void expectTrue(const GuideText &text)
+    {
+        static const QRegularExpression Version(uR"((?<![\d.])\d+\.\d+\.\d+(?!\.?\d)|\b[Vv]ersion \d+\b(?!\.\d))"_s);
+        static const QRegularExpression Others(
+            u"other (server|node)|the others|High Availability|(all|every|first) (server|node)|whole cluster"_s);
+        const QString sentence = text.english();
+        for (const QRegularExpressionMatch &match : Version.globalMatch(sentence)) {
+            if (match.captured() != WalkedHosts::Old && match.captured() != m_to)
+                fault(4, u"it speaks of another version: "_s + sentence);
+        }
+        if (m_names.size() == 1 && sentence.contains(Others))
+            fault(4, u"it speaks of other servers: "_s + sentence);
+    }
+
+    void expectTrueAccount(const ProcedurePlan &back)
+    {
+        const bool hasMoved = m_bench.cluster.nodes.front().migrations != m_schemaBefore;
+        const QString notice = schemaNotice(back).english();
+        if (notice.contains(hasMoved ? u"has not moved" : u"has moved"))
+            fault(4, u"this is not so: "_s + notice);
+        for (const GuideText &loss :
+             lossesOf(state(), m_bench.cluster.last)) // neither release has a migration that deletes anything
+            fault(4, u"this is not lost: "_s + loss.english());
+    }
+
+    const WalkedHosts::Tools &m_tools;
+    const SmallDisk &m_disk;
+    WalkCase m_walk;
+    std::mt19937 m_random;
+    WalkedHosts m_hosts;
+    RolloutBench m_bench;
+    const ProcedureKind &m_kind;
+    QString m_to;
+    QStringList m_names;
+    QMap<QString, QString> m_settings;        ///< at the beginning
+    QMap<QString, WalkedHosts::Files> m_left; ///< by the users of each node
+    QSet<QByteArray> m_backups;
+    QMap<QString, int> m_runs; ///< how often each step's commands were tried; -1: they have succeeded
+    std::vector<int> m_schemaBefore;
+    QString m_failure;
+    int m_journals = 0;
+    bool m_hasHappened = false;
+    bool m_isBad = false; ///< the new version or setting
+    bool m_hasAnnouncedDowntime = false;
+};
+
+} // namespace rollcall::test
