@@ -17678,10 +17678,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Installieren Sie wieder {from} auf {nodes}.</translation>
     </message>
     <message>
-        <source>Is it PostgreSQL {postgres} or later?</source>
-        <translation>Ist es PostgreSQL {postgres} oder neuer?</translation>
-    </message>
-    <message>
         <source>Is the digest the same on every node?</source>
         <translation>Ist die Prüfsumme auf jedem Knoten gleich?</translation>
     </message>

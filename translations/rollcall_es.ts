@@ -17678,10 +17678,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>Vuelva a instalar {from} en {nodes}.</translation>
     </message>
     <message>
-        <source>Is it PostgreSQL {postgres} or later?</source>
-        <translation>¿Es PostgreSQL {postgres} o posterior?</translation>
-    </message>
-    <message>
         <source>Is the digest the same on every node?</source>
         <translation>¿Es igual el hash en todos los nodos?</translation>
     </message>

@@ -17678,10 +17678,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Réinstallez {from} sur {nodes}.</translation>
     </message>
     <message>
-        <source>Is it PostgreSQL {postgres} or later?</source>
-        <translation>Est-ce PostgreSQL {postgres} ou plus récent&#xa0;?</translation>
-    </message>
-    <message>
         <source>Is the digest the same on every node?</source>
         <translation>L’empreinte est-elle la même sur chaque nœud&#xa0;?</translation>
     </message>

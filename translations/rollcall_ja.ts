@@ -17466,10 +17466,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>{nodes} に {from} を再インストールします。</translation>
     </message>
     <message>
-        <source>Is it PostgreSQL {postgres} or later?</source>
-        <translation>PostgreSQL {postgres} 以降ですか？</translation>
-    </message>
-    <message>
         <source>Is the digest the same on every node?</source>
         <translation>ダイジェストはすべてのノードで同じですか？</translation>
     </message>

@@ -81,6 +81,9 @@ void plans(const MakeStage &make)
         EXPECT_TRUE(sessions.keepTrial(sessions.trialPath(guide.cluster.key), sampleTrial(hasFailed)));
         guide.take(hasFailed ? u"guide-plan-trial-failed"_s : u"guide-plan-trial"_s);
     }
+    EXPECT_TRUE(sessions.keepTrial(sessions.trialPath(guide.cluster.key), std::nullopt));
+    guide.window->currentPage()->reveal({.page = u"guide"_s, .search = u"upgrade-with-downtime 11.9.0"_s});
+    guide.take(u"guide-plan-stages"_s);
     choose(*guide.window, u"guideProcedure"_s, u"config-change"_s);
     guide.take(u"guide-config-change"_s);
     guide.window->showPage(u"audit"_s);
