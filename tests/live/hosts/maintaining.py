@@ -90,10 +90,20 @@ class Scenes:
         self.open(lambda site: start_nginx(site, location='add_header X-Upstream $upstream_addr always;'))
         guide = self.maintain('1.1.0')
         guide.walk()
-        self.assertEqual(re.findall(r'(.{20}).*\[yes.*\]', guide.text), ['  Did you mean to in'])
+        self.assertEqual((guide.answers, guide.text.count('Did you mean to install 1.1.0?')), (1, 1))
         self.assertNotIn('X-Upstream', guide.text)
         self.assertEqual(set(re.findall(r'Type (\S+) to run these', guide.text)), {'shop'})
         self.assert_unnoticed(guide, '1.1.0')
+
+    def test_one_server_that_is_known_only_by_its_proxys_address_is_restarted(self):
+        self.open(start_nginx)
+        self.hosts[1].run('systemctl stop shop')
+        self.site.cluster['nodes'] = [{**self.site.cluster['nodes'][0], 'url': self.site.cluster.pop('publicUrl')}]
+        self.site.configure(install={'service': 'shop'})
+        guide = Guide(self.site, 'restart', '--soak', '1s')
+        guide.walk()
+        self.assertIn('web1 does not answer the proxy.', guide.text)
+        self.assertEqual((guide.process.wait(), guide.answers), (0, 0))
 
     def test_the_command_that_an_interruption_prints_goes_on(self):
         self.open(start_nginx)
