@@ -90,7 +90,7 @@ class Scenes:
         self.open(lambda site: start_nginx(site, location='add_header X-Upstream $upstream_addr always;'))
         guide = self.maintain('1.1.0')
         guide.walk()
-        self.assertEqual((guide.answers, guide.text.count('Did you mean to install 1.1.0?')), (1, 1))
+        self.assertEqual((guide.answers, guide.text.count('confirmed: Did you mean to install 1.1.0?')), (1, 1))
         self.assertNotIn('X-Upstream', guide.text)
         self.assertEqual(set(re.findall(r'Type (\S+) to run these', guide.text)), {'shop'})
         self.assert_unnoticed(guide, '1.1.0')

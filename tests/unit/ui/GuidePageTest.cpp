@@ -41,7 +41,7 @@ TEST_F(GuidePageTest, AHeldNodeIsShownBesideTheOthersAndCanBeDrained)
     for (int i = 0; i < 5; ++i)
         cluster.sweep();
     open();
-    EXPECT_TRUE(shows(u"30 of 30 failed"_s));
+    EXPECT_TRUE(shows(u"36 of 36 failed"_s));
     EXPECT_TRUE(shows(u"10.11.2 on app2"_s));
     EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Drain app1…"_s);
     click(u"guidePrimary"_s);
