@@ -247,10 +247,10 @@ class Scenes:
         guide.walk(r'\] Stop Mattermost on node2')
         guide.see('Type run to')
         guide.type('run')
-        guide.see('Type node2 to run')
+        name = guide.see(r'Type (\S+) to run these')[1]
         self.site.tell('stop node1\nstop node3')
         guide.see('Do not stop node2; put it back into the proxy')
-        guide.type('node2')
+        guide.type(name)
         guide.see('not safe now')
         self.assertEqual(self.site.hosts['node2'].jobs(), [])
         wait_for(lambda: self.user.results.count(502) > 100, 'an outage')
