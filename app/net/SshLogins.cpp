@@ -108,7 +108,9 @@ void SshLogins::fail(const Ticket &ticket, const SshEnd &end)
         record.refusal = end;
     }
     for (const TicketPtr &other : std::vector(m_tickets)) {
-        if (other->state == TicketState::Waiting && other->logins.contains(login))
+        // This attempt may have begun before the person mended something.
+        const bool getsItsOwn = other->isAskedFor && !ticket.isAskedFor;
+        if (other->state == TicketState::Waiting && !getsItsOwn && other->logins.contains(login))
             other->turnAway(end);
     }
 }

@@ -135,6 +135,16 @@ TEST_F(SshProcessTest, ARefusalPausesEverybodyButAPerson)
     EXPECT_TRUE(hasRested) << "the key works again";
 }
 
+TEST_F(SshProcessTest, WhoWaitsSharesAFailureButAPersonGetsAnAttempt)
+{
+    start({u"app"_s}, m_refusal);
+    const Login &reader = start({u"app"_s});
+    const Login &person = start({u"app"_s}, u"echo in; exec cat"_s, true);
+    ASSERT_TRUE(waitFor([&] { return reader.end && (person.isIn() || person.end); }));
+    EXPECT_EQ(reader.starts, 0);
+    EXPECT_TRUE(person.isIn());
+}
+
 TEST_F(SshProcessTest, OnlyARefusedLoginCausesAPauseForOthers)
 {
     for (const QString &script : {u"echo 'ssh: connect to host app port 22: Connection refused' >&2; exit 255"_s,
