@@ -8830,10 +8830,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Es ist kein Knoten angegeben.</translation>
     </message>
     <message>
-        <source>All of the nodes report the same migrations.</source>
-        <translation>Alle Knoten nennen dieselben Migrationen.</translation>
-    </message>
-    <message>
         <source>All migrations from before are there. New ones: {added}.</source>
         <translation>Alle früheren Migrationen sind da. Neu sind: {added}.</translation>
     </message>
@@ -11000,10 +10996,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     <message>
         <source>The database schema has moved: the new version applied migrations.</source>
         <translation>Das Datenbankschema hat sich geändert: Die neue Version hat Migrationen angewendet.</translation>
-    </message>
-    <message>
-        <source>The database schema may have moved: the new version may have started, and its migrations were not seen.</source>
-        <translation>Das Datenbankschema kann sich geändert haben: Die neue Version ist vielleicht gestartet, und ihre Migrationen waren nicht zu sehen.</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -18774,6 +18766,14 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
         <translation>Der Server migriert vielleicht noch die Datenbank. Lesen Sie sein Log, und stoppen Sie ihn nicht, solange eine Migration läuft.</translation>
+    </message>
+    <message>
+        <source>Applied migrations: {count}.</source>
+        <translation>Angewendete Migrationen: {count}.</translation>
+    </message>
+    <message>
+        <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
+        <translation>Das Datenbankschema hat sich möglicherweise geändert: Rollcall konnte die Migrationen vorher und nachher nicht vergleichen.</translation>
     </message>
 </context>
 <context>

@@ -6308,10 +6308,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>No se indicó ningún nodo.</translation>
     </message>
     <message>
-        <source>All of the nodes report the same migrations.</source>
-        <translation>Todos los nodos indican las mismas migraciones.</translation>
-    </message>
-    <message>
         <source>All migrations from before are there. New ones: {added}.</source>
         <translation>Están todas las migraciones anteriores. Nuevas: {added}.</translation>
     </message>
@@ -11000,10 +10996,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>The database schema has moved: the new version applied migrations.</source>
         <translation>El esquema de la base de datos ha cambiado: la nueva versión aplicó migraciones.</translation>
-    </message>
-    <message>
-        <source>The database schema may have moved: the new version may have started, and its migrations were not seen.</source>
-        <translation>El esquema puede haber cambiado: la nueva versión pudo iniciarse y no se vieron sus migraciones.</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -18774,6 +18766,14 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
         <translation>Puede que el servidor siga migrando la base de datos. Lea su registro y no lo detenga durante una migración.</translation>
+    </message>
+    <message>
+        <source>Applied migrations: {count}.</source>
+        <translation>Migraciones aplicadas: {count}.</translation>
+    </message>
+    <message>
+        <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
+        <translation>Puede que el esquema de la base de datos haya cambiado: Rollcall no pudo comparar las migraciones de antes y de después.</translation>
     </message>
 </context>
 <context>

@@ -6308,10 +6308,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Aucun nœud n’est indiqué.</translation>
     </message>
     <message>
-        <source>All of the nodes report the same migrations.</source>
-        <translation>Tous les nœuds déclarent les mêmes migrations.</translation>
-    </message>
-    <message>
         <source>All migrations from before are there. New ones: {added}.</source>
         <translation>Toutes les migrations antérieures sont présentes. Nouvelles&#xa0;: {added}.</translation>
     </message>
@@ -11000,10 +10996,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>The database schema has moved: the new version applied migrations.</source>
         <translation>Le schéma de la base a changé : la nouvelle version a appliqué des migrations.</translation>
-    </message>
-    <message>
-        <source>The database schema may have moved: the new version may have started, and its migrations were not seen.</source>
-        <translation>Le schéma de la base a peut-être changé : la nouvelle version a pu démarrer et ses migrations n’ont pas été vues.</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -18774,6 +18766,14 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
         <translation>Le serveur est peut-être encore en train de migrer la base. Lisez son journal, et ne l’arrêtez pas pendant une migration.</translation>
+    </message>
+    <message>
+        <source>Applied migrations: {count}.</source>
+        <translation>Migrations appliquées : {count}.</translation>
+    </message>
+    <message>
+        <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
+        <translation>Le schéma de la base a peut-être changé : Rollcall n’a pas pu comparer les migrations avant et après.</translation>
     </message>
 </context>
 <context>

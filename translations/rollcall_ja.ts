@@ -6270,10 +6270,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>ノードが指定されていません。</translation>
     </message>
     <message>
-        <source>All of the nodes report the same migrations.</source>
-        <translation>全ノードのマイグレーションが一致しています。</translation>
-    </message>
-    <message>
         <source>All migrations from before are there. New ones: {added}.</source>
         <translation>以前のマイグレーションはすべてそろっています。新規: {added}。</translation>
     </message>
@@ -10810,10 +10806,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>The database schema has moved: the new version applied migrations.</source>
         <translation>新バージョンのマイグレーションにより、データベーススキーマは変更されています。</translation>
-    </message>
-    <message>
-        <source>The database schema may have moved: the new version may have started, and its migrations were not seen.</source>
-        <translation>データベーススキーマは変更された可能性があります。新バージョンが起動した可能性がありますが、マイグレーションは確認できていません。</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -18552,6 +18544,14 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>The server may still be migrating the database. Read its log, and do not stop it while a migration runs.</source>
         <translation>サーバーはまだデータベースを移行中かもしれません。ログを確認し、マイグレーションの実行中は停止しないでください。</translation>
+    </message>
+    <message>
+        <source>Applied migrations: {count}.</source>
+        <translation>適用済みのマイグレーション: {count} 件。</translation>
+    </message>
+    <message>
+        <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
+        <translation>データベースのスキーマが変わった可能性があります。Rollcall は前後のマイグレーションを比較できませんでした。</translation>
     </message>
 </context>
 <context>

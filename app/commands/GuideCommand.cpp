@@ -405,8 +405,7 @@ void GuideCommand::fetchFromHosts()
     if (m_wish.kind().isUpgrade() && !m_wish.to)
         return fail(usageError(u"%1 needs --to: %2"_s.arg(
             m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_rules->upgrades.value().data))));
-    m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_watch->agreements()));
-    m_fetch = std::make_unique<HostFetch>(*m_hosts, *m_watch->watch().state(), m_answers);
+    m_fetch = std::make_unique<HostFetch>(m_watch->watch().hosts(), *m_watch->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this, &GuideCommand::finish, Qt::QueuedConnection);
     m_fetch->start();
 }
@@ -552,7 +551,6 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
         options.perform = [this](const ProcedurePlan &of, const ProcedureStep &step) { perform(of, step); };
     m_question.reset();
     m_fetch.reset();
-    m_hosts.reset();
     m_watch.reset(); // the round's own
     Watch::Options watching;
     watching.readsLogs = true;

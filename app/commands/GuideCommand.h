@@ -92,7 +92,6 @@ private:
     int m_status = 0;                        ///< of that exit
     std::optional<TrialResult> m_trial;
     HostAnswers m_answers;
-    std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<HostFetch> m_fetch;
     bool m_isRestarting = false; ///< the rehearsal: it is to begin anew
     bool m_isRoundOver = false;

@@ -358,8 +358,8 @@ GateResult migrations(const Judging &judging)
                             current(first->facts.schema)->migrations.end());
     const auto added = std::count_if(all.begin(), all.end(), [&](int number) { return !before.contains(number); });
     if (before.empty())
-        return result(Verdict::Holds, QT_TRANSLATE_NOOP("Wording", "All of the nodes report the same migrations."), {},
-                      oldest);
+        return result(Verdict::Holds, QT_TRANSLATE_NOOP("Wording", "Applied migrations: {count}."),
+                      {{u"count"_s, static_cast<qint64>(all.size())}}, oldest);
     return result(Verdict::Holds,
                   QT_TRANSLATE_NOOP("Wording", "All migrations from before are there. New ones: {added}."),
                   {{u"added"_s, static_cast<qint64>(added)}}, oldest);

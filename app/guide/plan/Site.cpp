@@ -55,6 +55,8 @@ QString correctionOf(const Installation &seen, const InstallSettings &install)
             key.insert(u"path"_s, server.folder);
         if (server.folder == seen.folder && seen.isPackage)
             key.insert(u"kind"_s, *seen.isPackage ? u"package"_s : u"tarball"_s);
+        else if (install.kind == InstallKind::Docker) // whether a package owns it is only read once that is corrected
+            key.insert(u"kind"_s, u"tarball"_s);
         if (!install.arch.isEmpty() && !seen.arch.isEmpty())
             key.insert(u"arch"_s, seen.arch);
     }

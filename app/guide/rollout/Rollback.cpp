@@ -191,8 +191,8 @@ GuideText schemaNotice(const ProcedurePlan &plan)
                 schema == u"same" ? QT_TRANSLATE_NOOP("Wording", "The database schema has not moved.")
                 : schema == u"moved"
                     ? QT_TRANSLATE_NOOP("Wording", "The database schema has moved: the new version applied migrations.")
-                    : QT_TRANSLATE_NOOP("Wording", "The database schema may have moved: the new version may have "
-                                                   "started, and its migrations were not seen."))};
+                    : QT_TRANSLATE_NOOP("Wording", "The database schema may have moved: Rollcall could not "
+                                                   "compare the migrations before and after."))};
 }
 
 std::vector<GuideText> lossNotices(const ProcedurePlan &plan)

@@ -312,6 +312,8 @@ private:
 
     bool isStuck()
     {
+        for (const GateStatus &each : rollout().gates())
+            expectTrue(each.result.evidence);
         if (state().isOver() || !m_isBad)
             return false;
         const std::optional<StepAdvice> stall = stallOf(rollout(), m_bench.cluster.clock.utc());
@@ -434,7 +436,7 @@ private:
     {
         static const QRegularExpression Version(uR"((?<![\d.])\d+\.\d+\.\d+(?!\.?\d)|\b[Vv]ersion \d+\b(?!\.\d))"_s);
         static const QRegularExpression Others(
-            u"other (server|node)|the others|High Availability|(all|every|first) (server|node)|whole cluster"_s);
+            u"other (server|node)|the others|High Availability|([Aa]ll|[Ee]very|first)( of the)? (server|node)|whole cluster"_s);
         const QString sentence = text.english();
         for (const QRegularExpressionMatch &match : Version.globalMatch(sentence)) {
             if (match.captured() != WalkedHosts::Old && match.captured() != m_to)

@@ -91,6 +91,8 @@ TEST(Site, APlanForWhatIsNotThereIsRefusedWithTheCorrection)
 TEST(Site, AContainerMustBeTheOneThatIsDescribed)
 {
     InstallSettings install{.kind = InstallSettings::Kind::Docker};
+    EXPECT_THAT(refusalOf(u"Site.containers=none\nSite.server=chat.service|a|a|/srv/chat/bin/mattermost"_s, install),
+                HasSubstr(R"("kind":"tarball")"));
     EXPECT_THAT(refusalOf(Nothing + Compose, install), HasSubstr("composeFiles"));
     install.composeFiles = {u"/srv/mattermost/a.yml"_s};
     EXPECT_THAT(refusalOf(Nothing + Compose, install), HasSubstr("b.yml")) << "it has the ports";
