@@ -371,6 +371,9 @@ void GuidePrinter::showQuestion()
                            state.runs.back().status == RunStatus::Exited && !state.runs.back().hasSucceeded();
     if (hasFailed && m_rollout->isRejected(m_asked))
         prompt = u"A command of this step failed. Fix the cause and type run, or go back. [run, paste, rollback]"_s;
+    else if (hasFailed && question->gate.isProvenByRun)
+        prompt =
+            u"A command of this step failed. Fix the cause and type run, or go back. Type yes only if you have done the step by hand. [yes, run, rollback]"_s;
     else if (question && m_rollout->isRejected(m_asked))
         prompt = u"The proof was rejected. Paste a new one, or type: override %1 REASON [paste]"_s.arg(m_asked);
     else if (question)

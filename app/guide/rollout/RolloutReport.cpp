@@ -305,7 +305,7 @@ std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &
 
 bool isOutOfProxy(const RolloutState &state, const QString &node)
 {
-    return state.current() && state.current()->drained.contains(node) &&
+    return state.plan->nodes.size() > 1 && state.current() && state.current()->drained.contains(node) &&
            !lengthOf(state, state.startedAt, node, false).isOver;
 }
 

@@ -42,4 +42,28 @@ TEST(GuidePrinter, AnInterruptionSaysWhatIsLeftBehindAndHowToGoOn)
                                HasSubstr("to roll back: rollcall guide a.json rollback " + bench.path.toStdString())));
 }
 
+TEST(GuidePrinter, OneServerIsNotDrainedAndAFailedCommandComesBeforeAnyQuestion)
+{
+    RolloutBench bench(1);
+    bench.start(bench.plan(u"upgrade-with-downtime"_s));
+    ASSERT_TRUE(bench.reach(u"app1.prepare"_s));
+    CommandRun run{.id = QString(32, u'a'), .step = u"app1.prepare"_s, .login = u"app1"_s};
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    run.status = RunStatus::Exited;
+    run.exitStatus = 1;
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    QTemporaryFile printed;
+    ASSERT_TRUE(printed.open());
+    Output out(printed.handle());
+    GuidePrinter printer({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, {}, [] {});
+    printer.update({}, true);
+    ASSERT_TRUE(bench.reach(u"app1.replace"_s));
+    printer.interrupted();
+    printed.seek(0);
+    using testing::HasSubstr;
+    EXPECT_THAT(printed.readAll().toStdString(),
+                testing::AllOf(HasSubstr("A command of this step failed"), testing::Not(HasSubstr("Does gpgv")),
+                               HasSubstr("app1 is stopped"), testing::Not(HasSubstr("drained"))));
+}
+
 } // namespace rollcall::test
