@@ -70,12 +70,10 @@ QStringList linesOf(const std::vector<HostMachine> &all)
 class Recorder
 {
 public:
-    static inline const QStringList Tools{u"cat"_s,        u"chronyc"_s, u"cut"_s,        u"df"_s,   u"docker"_s,
-                                          u"findmnt"_s,    u"getcap"_s,  u"gitlab-ctl"_s, u"grep"_s, u"id"_s,
-                                          u"journalctl"_s, u"ls"_s,      u"nproc"_s,      u"ss"_s,   u"sudo"_s,
-                                          u"sysctl"_s,     u"tail"_s,    u"systemctl"_s,  u"tar"_s,  u"timedatectl"_s,
-                                          u"wc"_s,         u"find"_s,    u"sed"_s,        u"sort"_s, u"zcat"_s,
-                                          u"date"_s,       u"stat"_s,    u"head"_s,       u"ps"_s};
+    static inline const QStringList Tools =
+        u"cat chronyc cut df docker findmnt getcap gitlab-ctl grep id journalctl ls nproc ss sudo sysctl tail "
+        u"systemctl "
+        "tar timedatectl wc find sed sort zcat date stat head ps readlink du dpkg-query uname getconf tr"_s.split(u' ');
 
     Recorder()
     {
@@ -132,19 +130,22 @@ bool isReading(const QStringList &call)
     if (tool == u"systemctl" || tool == u"timedatectl")
         return first == u"show";
     if (tool == u"docker")
-        return first == u"inspect" || first == u"logs" || (first == u"cp" && call.back() == u"-");
+        return first == u"inspect" || first == u"ps" || first == u"logs" || (first == u"cp" && call.back() == u"-");
     if (tool == u"gitlab-ctl")
         return first == u"status";
     if (tool == u"chronyc")
         return first == u"tracking";
     if (tool == u"sysctl")
         return first == u"-e" && call.filter(QRegularExpression(u"=|^-[^e]"_s)).isEmpty();
+    if (tool == u"sed" && call.size() <= 3) // one substitution in a pipe, with no flag but p
+        return (call.size() == 2 || first == u"-n" || first == u"-nE") &&
+               call.back().contains(QRegularExpression(uR"(^\d?s(.)(?:(?!\1).)*\1(?:(?!\1).)*\1p?$)"_s));
     if (tool == u"sed")
         return first == u"-n" && call.value(2).endsWith(u"|p") && call.size() == 4;
     if (tool == u"find")
         return call.filter(QRegularExpression(u"^-(?!maxdepth$|name$)"_s)).isEmpty();
     if (tool == u"sort")
-        return call.size() == 1;
+        return call.size() == 1 || (call.size() == 2 && first == u"-r");
     if (tool == u"tar")
         return first == u"-xOf" && call.value(2) == u"-";
     if (tool == u"journalctl")

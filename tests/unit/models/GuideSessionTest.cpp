@@ -243,14 +243,16 @@ TEST(GuideSessionTest, AfterAnAbortTheReportSaysWhatIsLeftToUndo)
 TEST(GuideSessionTest, LossesAreNotListedAsThingsToUndo)
 {
     GuidedCluster cluster;
-    cluster.start();
+    ProcedurePlan plan = cluster.bench.plan(u"upgrade"_s);
+    plan.request.to = u"11.0.1"_s;
+    ASSERT_TRUE(cluster.guide->start(cluster.key, plan, 30s));
     ASSERT_TRUE(cluster.runTo(u"app1.undrain"_s));
     ASSERT_TRUE(cluster.session().rollout().abort({}));
     const std::vector<GuideSection> report = guide_sections::report(cluster.session().rollout(), cluster.guide->utc());
     for (const GuideRow &row : report.at(1).rows)
         EXPECT_THAT(row.details, IsEmpty());
     ASSERT_EQ(report.at(2).id, u"losses"_s);
-    EXPECT_TRUE(report.at(2).rows.at(0).text.contains(u"irreversible migrations"));
+    EXPECT_TRUE(report.at(2).rows.at(0).text.contains(u"needs a new password"));
 }
 
 } // namespace

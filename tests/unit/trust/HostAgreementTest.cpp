@@ -103,7 +103,7 @@ TEST(HostAgreement, SettingsAndMoreLogsDoNotAskAgain)
     Agreement former = agreementOn(machineOf(file.settings(TargetId{0}), {}));
     QStringList lines = former.name.split(u'\n');
     for (const QString &word :
-         u"gitlab.rb gitaly praefect postgresql redis reconfigure db-migrate production_json"_s.split(u' '))
+         u"PG_VERSION gitlab.rb gitaly praefect postgresql redis reconfigure db-migrate production_json"_s.split(u' '))
         EXPECT_EQ(lines.removeIf([&word](const QString &line) { return line.contains(word); }), 1);
     former.name = lines.join(u'\n');
     Agreements agreements;
