@@ -18775,6 +18775,14 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
         <translation>Das Datenbankschema hat sich möglicherweise geändert: Rollcall konnte die Migrationen vorher und nachher nicht vergleichen.</translation>
     </message>
+    <message>
+        <source>The server on {node} uses the database {name}, not {written}. Correct database.name in the cluster file.</source>
+        <translation>Der Server auf {node} verwendet die Datenbank {name}, nicht {written}. Korrigieren Sie database.name in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
+        <translation>Rollcall konnte nicht lesen, welche Datenbank der Server verwendet; die Schritte nehmen daher den üblichen Namen. Heißt Ihre anders, setzen Sie database.name in der Clusterdatei.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

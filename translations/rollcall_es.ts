@@ -18775,6 +18775,14 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
         <translation>Puede que el esquema de la base de datos haya cambiado: Rollcall no pudo comparar las migraciones de antes y de después.</translation>
     </message>
+    <message>
+        <source>The server on {node} uses the database {name}, not {written}. Correct database.name in the cluster file.</source>
+        <translation>El servidor de {node} usa la base de datos {name}, no {written}. Corrija database.name en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
+        <translation>Rollcall no pudo leer qué base de datos usa el servidor, así que los pasos toman el nombre habitual. Si la suya se llama de otro modo, indique database.name en el archivo del clúster.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

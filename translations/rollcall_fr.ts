@@ -18769,11 +18769,19 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     </message>
     <message>
         <source>Applied migrations: {count}.</source>
-        <translation>Migrations appliquées : {count}.</translation>
+        <translation>Migrations appliquées&#xa0;: {count}.</translation>
     </message>
     <message>
         <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
-        <translation>Le schéma de la base a peut-être changé : Rollcall n’a pas pu comparer les migrations avant et après.</translation>
+        <translation>Le schéma de la base a peut-être changé&#xa0;: Rollcall n’a pas pu comparer les migrations avant et après.</translation>
+    </message>
+    <message>
+        <source>The server on {node} uses the database {name}, not {written}. Correct database.name in the cluster file.</source>
+        <translation>Le serveur sur {node} utilise la base {name}, et non {written}. Corrigez database.name dans le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
+        <translation>Rollcall n’a pas pu lire quelle base le serveur utilise ; les étapes prennent donc le nom habituel. Si la vôtre en porte un autre, indiquez database.name dans le fichier du cluster.</translation>
     </message>
 </context>
 <context>

@@ -18553,6 +18553,14 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <source>The database schema may have moved: Rollcall could not compare the migrations before and after.</source>
         <translation>データベースのスキーマが変わった可能性があります。Rollcall は前後のマイグレーションを比較できませんでした。</translation>
     </message>
+    <message>
+        <source>The server on {node} uses the database {name}, not {written}. Correct database.name in the cluster file.</source>
+        <translation>{node} のサーバーが使っているデータベースは {written} ではなく {name} です。クラスターファイルの database.name を修正してください。</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
+        <translation>サーバーが使うデータベースを読み取れなかったため、手順では標準の名前を使います。名前が異なる場合は、クラスターファイルで database.name を設定してください。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -64,6 +64,8 @@ bool Installation::take(const QString &line)
         hasProgram = value == "present"_L1;
     } else if (key == "folder"_L1) {
         folder = value;
+    } else if (key == "owner"_L1) {
+        owner = nameIn(value);
     } else if (key == "package"_L1) {
         isPackage = !value.isEmpty();
     } else if (key == "omnibus"_L1) {

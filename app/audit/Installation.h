@@ -32,6 +32,7 @@ struct Installation
 
     std::optional<bool> hasProgram; ///< in the folder that the cluster file names
     QString folder;                 ///< that one, with links resolved
+    QString owner;                  ///< of the program
     std::optional<bool> isPackage;
     std::optional<bool> isOmnibus;
     QString arch; ///< `amd64`, `arm64`

@@ -130,8 +130,10 @@ bool GuideFollow::begin()
         return begin();
     }
     using Form = GuidePrinter::Form;
+    const QString &cluster = m_options.session.clusterFile;
     const QStringList command =
-        QStringList{u"rollcall guide"_s, shellWord(m_options.session.clusterFile)} + m_options.flags;
+        QStringList{u"rollcall guide"_s, m_options.session.isRehearsal ? cluster : shellWord(cluster)} +
+        m_options.flags;
     m_printer.emplace(m_terminal,
                       m_options.isJson    ? Form::Json
                       : m_options.isQuiet ? Form::Quiet

@@ -101,6 +101,7 @@ QString PlanReason::code() const
     case Kind::SecretInCommand:
         return u"plan.secret_in_command"_s;
     case Kind::OtherInstallation:
+    case Kind::OtherDatabase:
         return u"plan.other_installation"_s;
     case Kind::InstallationUnread:
         return u"plan.installation_unread"_s;

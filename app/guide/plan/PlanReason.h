@@ -66,6 +66,7 @@ struct PlanReason
         HalfDone,
         SecretInCommand,   ///< the user's own may hold one
         OtherInstallation, ///< than the cluster file says
+        OtherDatabase,
         InstallationUnread,
         LittleRoom,
     };

@@ -197,7 +197,15 @@ const char *sentenceOf(const PlanReason &reason)
                                  "you typed it, so put it into a script on the nodes instead.");
     case Kind::OtherInstallation:
         return sentenceOfMismatch(reason.values.value(u"what"_s));
+    case Kind::OtherDatabase:
+        return QT_TRANSLATE_NOOP(
+            "Wording",
+            "The server on {node} uses the database {name}, not {written}. Correct database.name in the cluster file.");
     case Kind::InstallationUnread:
+        if (reason.values.isEmpty())
+            return QT_TRANSLATE_NOOP("Wording",
+                                     "Rollcall could not read which database the server uses, so the steps take the "
+                                     "usual name. If yours has another, set database.name in the cluster file.");
         return QT_TRANSLATE_NOOP("Wording",
                                  "Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. "
                                  "The steps follow the cluster file, and check it before anything stops.");

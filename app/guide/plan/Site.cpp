@@ -29,6 +29,13 @@ const Installation::Server *serverOf(const Installation &seen, const InstallSett
     return found == seen.servers.end() || install.kind == InstallKind::Docker ? nullptr : &*found;
 }
 
+/// On another port, a pooler may give the database another name, or a second server may listen.
+bool isDirect(const Installation &seen)
+{
+    constexpr int UsualPort = 5432;
+    return seen.databasePort == 0 || seen.databasePort == UsualPort;
+}
+
 bool isNamed(const Installation::Container &container, const InstallSettings &install)
 {
     if (install.composeFiles.isEmpty())
@@ -57,6 +64,8 @@ QString correctionOf(const Installation &seen, const InstallSettings &install)
             key.insert(u"kind"_s, *seen.isPackage ? u"package"_s : u"tarball"_s);
         else if (install.kind == InstallKind::Docker) // whether a package owns it is only read once that is corrected
             key.insert(u"kind"_s, u"tarball"_s);
+        if (!install.user.isEmpty() && !server.user.isEmpty())
+            key.insert(u"user"_s, install.user == seen.owner ? install.user : server.user);
         if (!install.arch.isEmpty() && !seen.arch.isEmpty())
             key.insert(u"arch"_s, seen.arch);
     }
@@ -120,8 +129,11 @@ QString mismatchOf(const HostFacts &host, const InstallSettings &install, const 
     const bool isOtherKind =
         written.kind && seen.isPackage && *seen.isPackage != (written.kind == InstallKind::Package);
     const bool isOtherArch = !install.arch.isEmpty() && !seen.arch.isEmpty() && install.arch != seen.arch;
-    return (needs.hasFolder && runsElsewhere) || (needs.hasRelease && (isOtherKind || isOtherArch)) ? u"other"_s
-                                                                                                    : QString();
+    const bool isOtherUser =
+        server && !seen.owner.isEmpty() && !QStringList{QString(), server->user, seen.owner}.contains(install.user);
+    return (needs.hasFolder && runsElsewhere) || (needs.hasRelease && (isOtherKind || isOtherArch || isOtherUser))
+               ? u"other"_s
+               : QString();
 }
 
 /// systemd stops a unit that it cannot load, but does not start it.
@@ -227,13 +239,31 @@ void Site::follow(ProcedureRequest &stage) const
         stage.isConfigInDatabase |= seen.isConfigInDatabase && install.config.isEmpty();
     }
     const Host *host = databaseHost();
-    constexpr int UsualPort = 5432;
     if (!host || host->seen().databaseHost.isEmpty() || !file.ssh.database.isEmpty())
         return;
     if (!host->node->install.composeFiles.isEmpty())
         set({}, u"dbService"_s, host->seen().databaseHost);
-    else if (host->seen().databasePort == 0 || host->seen().databasePort == UsualPort)
+    else if (isDirect(host->seen()))
         set({}, u"databaseOn"_s, host->node->name);
+}
+
+void Site::judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const
+{
+    if (const Host *host = databaseHost())
+        warnOfRoom(plan, host->node->name, {}, host->seen().databaseMiB, host->seen().homeFreeMiB);
+    const QString &written = m_state.file->database.name;
+    const auto named =
+        std::ranges::find_if(m_hosts, [](const Host &host) { return !host.seen().databaseName.isEmpty(); });
+    if (named == m_hosts.end()) {
+        if (wasRead && !m_hosts.empty() && written.isEmpty() && !primaryOf(m_state) &&
+            !steps.request.values.contains(u"dbName"_s))
+            plan.remarks.push_back({PlanReason::Kind::InstallationUnread});
+    } else if (!written.isEmpty() && written != named->seen().databaseName && isDirect(named->seen())) {
+        addReason(plan,
+                  {PlanReason::Kind::OtherDatabase,
+                   PlanReason::Weight::Refusal,
+                   {{u"node"_s, named->node->name}, {u"name"_s, named->seen().databaseName}, {u"written"_s, written}}});
+    }
 }
 
 void Site::judge(Plan &plan, const ProcedurePlan &steps) const
@@ -259,8 +289,8 @@ void Site::judge(Plan &plan, const ProcedurePlan &steps) const
         if (const HostDisk *disk = host.facts->diskOf(node.install.path))
             warnOfRoom(plan, node.name, node.install.path, seen.programMiB, disk->freeMiB);
     }
-    if (const Host *host = databaseHost(); host && steps.step(PlanTrait::CopiesDatabase))
-        warnOfRoom(plan, host->node->name, {}, host->seen().databaseMiB, host->seen().homeFreeMiB);
+    if (steps.step(PlanTrait::CopiesDatabase) && !findReason(plan, PlanReason::Kind::Untried))
+        judgeDump(plan, steps, unread.isEmpty());
     if (!unread.isEmpty())
         plan.remarks.push_back(
             {PlanReason::Kind::InstallationUnread, PlanReason::Weight::Remark, {{u"nodes"_s, unread.join(u", "_s)}}});

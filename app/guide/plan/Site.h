@@ -43,6 +43,8 @@ private:
     };
     /// The host on which the site's PostgreSQL was seen; null if on none.
     const Host *databaseHost() const;
+    /// `wasRead`: the rest of the installation is known.
+    void judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const;
 
     const ClusterState &m_state;
     std::vector<Host> m_hosts;

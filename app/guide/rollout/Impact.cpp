@@ -28,12 +28,15 @@ GuideText Impact::requestsText() const
 
 QJsonObject Impact::toJson() const
 {
-    return {{u"requests"_s, requests},
-            {u"failed"_s, failed},
-            {u"longestGapMs"_s, static_cast<qint64>(longestGap.count())},
-            {u"incidents"_s, QJsonArray::fromStringList(incidents)},
-            {u"causes"_s, QJsonArray::fromStringList(causes)},
-            {u"failedOfUsers"_s, failedOfUsers}};
+    QJsonObject json{{u"requests"_s, requests},
+                     {u"failed"_s, failed},
+                     {u"longestGapMs"_s, static_cast<qint64>(longestGap.count())},
+                     {u"incidents"_s, QJsonArray::fromStringList(incidents)},
+                     {u"causes"_s, QJsonArray::fromStringList(causes)},
+                     {u"failedOfUsers"_s, failedOfUsers}};
+    if (failingSince > 0)
+        json.insert(u"failingSinceMs"_s, failingSince);
+    return json;
 }
 
 Impact Impact::fromJson(const QJsonObject &object)
@@ -42,8 +45,13 @@ Impact Impact::fromJson(const QJsonObject &object)
     const auto list = [&object](QStringView key) {
         return object[key].toVariant().toStringList().mid(0, MostIncidents);
     };
-    return {count(u"requests"), count(u"failed"), Milliseconds(count(u"longestGapMs")),
-            list(u"incidents"), list(u"causes"),  count(u"failedOfUsers")};
+    return {count(u"requests"),
+            count(u"failed"),
+            Milliseconds(count(u"longestGapMs")),
+            list(u"incidents"),
+            list(u"causes"),
+            count(u"failedOfUsers"),
+            std::max<qint64>(0, object[u"failingSinceMs"].toInteger())};
 }
 
 void Impact::noteIncident(const QStringList &findings, const QString &message)
@@ -147,6 +155,7 @@ void ImpactMeter::observe(const ClusterState &state, bool knowsWork)
     const TargetFacts &proxy = state.target(state.file->proxyId()).facts;
     const auto before = std::exchange(m_counted, std::pair(proxy.requests, proxy.failedRequests));
     if (state.isOffline || state.isPaused) {
+        m_impact.failingSince = 0;
         m_failingSince.reset(); // says nothing about the users
         return;
     }
@@ -156,10 +165,15 @@ void ImpactMeter::observe(const ClusterState &state, bool knowsWork)
     const qint64 failed = proxy.failedRequests - before->second;
     m_impact.requests += requests;
     m_impact.failed += failed;
+    if (!m_failingSince && failed == requests && m_impact.failingSince > 0)
+        m_failingSince =
+            state.at - Milliseconds(std::max<qint64>(0, state.utc.toMSecsSinceEpoch() - m_impact.failingSince));
     if (m_failingSince)
         m_impact.longestGap =
             std::max(m_impact.longestGap, std::chrono::duration_cast<Milliseconds>(state.at - *m_failingSince));
     m_failingSince = failed < requests ? std::nullopt : std::optional(m_failingSince.value_or(state.at));
+    if (!m_failingSince || m_impact.failingSince == 0)
+        m_impact.failingSince = m_failingSince ? state.utc.toMSecsSinceEpoch() : 0;
 }
 
 } // namespace rollcall

@@ -19,6 +19,7 @@ struct Impact
     QStringList incidents = {}; ///< unplanned problems in English; of warnings, only those that began meanwhile
     QStringList causes = {};    ///< for each incident, the key of its finding; journals of 0.3.0 and earlier have none
     qint64 failedOfUsers = 0;   ///< users' own requests, as the nodes or the access log counted them
+    qint64 failingSince = 0;    ///< milliseconds since 1970; 0: no gap is open. It may go on in a rollback
 
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;

@@ -200,8 +200,11 @@ std::vector<GuideText> lossNotices(const ProcedurePlan &plan)
     const QMap<QString, QString> &values = plan.request.values;
     if (!values.contains(u"schema"_s))
         return {};
-    if (values.contains(u"hasLosses"_s))
-        return lastingChangesOf(plan, values[u"schema"_s] != u"same");
+    const bool mayHaveMigrated = values[u"schema"_s] != u"same";
+    const bool hasLosses = values.contains(u"hasLosses"_s); // releases before 0.4 did not note that
+    if (std::vector<GuideText> changes = lastingChangesOf(plan, mayHaveMigrated);
+        hasLosses || (mayHaveMigrated && !changes.empty()))
+        return changes;
     return {{QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Nothing is lost."))}};
 }
 

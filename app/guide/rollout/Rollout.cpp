@@ -7,6 +7,7 @@
 #include "guide/gates/Stickiness.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
+#include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/Statements.h"
 #include "guide/rollout/UnplannedVersion.h"
 #include "guide/soak/Hold.h"
@@ -82,6 +83,8 @@ Result<std::unique_ptr<Rollout>> Rollout::start(ProcedurePlan plan, const Cluste
     started.by = rollout->m_options.person;
     started.soak = options.soak;
     started.before = baselineOf(state);
+    rollout->m_meter =
+        ImpactMeter({.failingSince = Impact::fromJson(priorAccountOf(plan)[u"impact"].toObject()).failingSince});
     rollout->m_meter.skipWarningsOf(state, plan.addedNode());
     started.plan = std::make_shared<const ProcedurePlan>(std::move(plan));
     if (const Result<void> recorded = rollout->record(started); !recorded) {

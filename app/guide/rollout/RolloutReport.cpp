@@ -82,6 +82,7 @@ Impact totalImpactOf(const RolloutState &state)
     total.requests += state.impact.requests;
     total.failed += state.impact.failed;
     total.longestGap = std::max(total.longestGap, state.impact.longestGap);
+    total.failingSince = state.impact.failingSince;
     total.failedOfUsers += state.impact.failedOfUsers;
     for (qsizetype i = 0; i < state.impact.incidents.size(); ++i) {
         const QString cause = state.impact.causes.value(i);
@@ -342,6 +343,8 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
             account[u"cause"] = soak::reasonOf(hold).english();
         } else if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster)) {
             account[u"cause"] = failure->headline.values[u"cause"];
+        } else if (!state.runs.empty() && state.runs.back().step == step->id && !state.runs.back().hasSucceeded()) {
+            account[u"cause"] = outcomeText(state.runs.back()).english();
         } else if (unmet != step->exit.end()) {
             account[u"cause"] = state.gates.at(unmet->id).evidence.english();
         }

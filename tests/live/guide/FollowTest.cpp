@@ -73,3 +73,16 @@ TEST_F(Follow, AKilledUpgradeGoesOnWhereItWasToItsEnd)
     for (const QString &node : {u"node1"_s, u"node2"_s, u"node3"_s})
         EXPECT_TRUE(all.contains(node + u".stop"_s)) << all.join(u' ').toStdString();
 }
+
+TEST_F(Follow, TheCommandThatAnInterruptionPrintsIsAccepted)
+{
+    Program first(arguments({u"restart"_s, u"node1"_s, u"--journal"_s, journal()}), environment());
+    ASSERT_TRUE(waitLong([&] { return done(first).contains(u"node1.stop"_s) || first.isFinished(); }));
+    first.process.terminate();
+    ASSERT_TRUE(waitUntil([&] { return first.isFinished(); }));
+    const QString printed = QString::fromUtf8(first.errors).section(u"to go on: rollcall "_s, 1).section(u'\n', 0, 0);
+
+    Program second(printed.split(u' '), environment());
+    ASSERT_TRUE(waitLong([&] { return second.isFinished(); }));
+    EXPECT_EQ(second.status(), 0) << printed.toStdString() << second.errors.toStdString();
+}

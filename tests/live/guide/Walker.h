@@ -255,7 +255,7 @@ private:
         if (mishap != Mishap::CutConnection || draw(2) == 0) {
             const WalkedHosts::Result result =
                 m_hosts.run(step.commands[index], m_bench.cluster.clock.utc(),
-                            {isCut ? 1 + draw(std::size_t(1 + draw(8))) : 0, mishap == Mishap::Killed});
+                            {isCut ? 1 + draw(1 + m_random() % 8) : 0, mishap == Mishap::Killed});
             const bool isKilled = result.isKilled || mishap == Mishap::Killed;
             run.status = mishap == Mishap::CutConnection ? RunStatus::Abandoned
                          : isKilled                      ? RunStatus::Killed

@@ -262,6 +262,7 @@ class Scenes:
 
     def test_aborted_and_guided_back(self):
         self.open(start_haproxy, 2)
+        self.site.hosts['node1'].run('echo Defaults umask=077 >>/etc/sudoers')  # what root writes, only root can read
         guide = self.upgrade()
         guide.walk(r'\] Start Mattermost \S+ on node2')
         guide.type('abort')

@@ -230,6 +230,8 @@ TEST_P(LaterJournals, AHalfDoneRollbackGoesOnWhereItStood)
     const QString journal = u"upgrade-rollback.journal"_s;
     EXPECT_EQ(rollbackJournalOf(upgrade.value()->journalPath()), files.filePath(journal));
     expectResumed(journal, cluster(), u"node1.undo-stop"_s);
+    const auto back = Rollout::continueFrom(files.filePath(journal), cluster(), clock, {});
+    EXPECT_EQ(lossNotices(*back.value()->state().plan).size(), 2U) << "passwords and thread memberships";
 
     const PlannedWork work = workLeftIn(u"rollback.work.json"_s, cluster());
     EXPECT_EQ(namesIn(work.works), QStringList{u"node1"_s});

@@ -88,6 +88,25 @@ TEST(Site, APlanForWhatIsNotThereIsRefusedWithTheCorrection)
     EXPECT_THAT(refusalOf(Tarball, InstallSettings{.arch = u"arm64"_s}), HasSubstr(R"("arch":"amd64")"));
 }
 
+TEST(Site, TheDumpIsOfTheDatabaseThatTheServerUses)
+{
+    Planned site(u"10.11.2"_s, u"10.11.3"_s, Tarball);
+    EXPECT_THAT(site.said(PlanReason::Kind::InstallationUnread), HasSubstr("could not read which database"));
+
+    SimulatedCluster cluster(1, [](ClusterFile &file) { file.database.name = u"mattermost"_s; });
+    site.request.answers.add(u"app1"_s, u"Site.database=db|talk|"_s);
+    site.made = prepare(*cluster.sweep(), site.request, GuideRules::load(u"mattermost"_s));
+    EXPECT_THAT(site.said(PlanReason::Kind::OtherDatabase), HasSubstr("uses the database talk, not mattermost"));
+    EXPECT_EQ(site.made.decision, Plan::Decision::Refuse);
+}
+
+TEST(Site, FilesAreNotGivenToAStranger)
+{
+    EXPECT_THAT(refusalOf(Tarball + u"Site.owner=root"_s, InstallSettings{.user = u"www-data"_s}),
+                HasSubstr(R"("user":"mattermost")"));
+    EXPECT_EQ(refusalOf(Tarball + u"Site.owner=root"_s, InstallSettings{.user = u"root"_s}), "");
+}
+
 TEST(Site, AContainerMustBeTheOneThatIsDescribed)
 {
     InstallSettings install{.kind = InstallSettings::Kind::Docker};

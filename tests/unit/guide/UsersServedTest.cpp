@@ -454,6 +454,30 @@ TEST(Stall, ANodeThatDoesNotStartIsAWarningAndAnIncidentOfTheReport)
     EXPECT_THAT(reportHtml(bench.rollout->state(), {}).toStdString(), HasSubstr("Incident: app1 is down"));
 }
 
+TEST(Rollback, NamesTheCommandThatFailedAndCountsOneGap)
+{
+    RolloutBench bench(1);
+    bench.start(bench.plan(u"upgrade-with-downtime"_s), 0s);
+    ASSERT_TRUE(bench.reach(u"app1.replace"_s));
+    CommandRun run{.id = QString(32, u'a'), .step = u"app1.replace"_s, .login = u"app1"_s};
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    for (int i = 0; i < 8; ++i)
+        bench.look();
+    run.status = RunStatus::Exited;
+    run.exitStatus = 1;
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    const Milliseconds before = bench.rollout->impact().longestGap;
+    const ProcedurePlan back = planRollback(bench.rollout->state(), *bench.cluster.last).value();
+    EXPECT_EQ(priorAccountOf(back)[u"cause"].toString(), u"Failed on app1 with exit status 1.");
+    bench.path = rollbackJournalOf(bench.path);
+    bench.start(back);
+    for (int i = 0; i < 3; ++i)
+        bench.look();
+    ASSERT_TRUE(bench.run());
+    EXPECT_GE(before, 2min);
+    EXPECT_GE(bench.rollout->impact().longestGap, before + 1min);
+}
+
 TEST(Rollback, IsCalledOne)
 {
     RolloutBench bench;
