@@ -15,6 +15,7 @@ case $* in
   logs*4f2a) echo "$(date -u +%FT%TZ) from the container"; exit ;;
   ps*id=4f2a*oneoff=False) echo 4f2a; exit ;;
   logs*) exit 1 ;;
+  ps*Site.container*) echo "Site.container=chat-1|mattermost/server:x|running|mattermost|FOLDER/compose.yml"; exit ;;
   ps*|inspect*) exit ;;
 esac
 file=$3; shift 3
@@ -41,7 +42,7 @@ class Scenes:
             site.hosts['database'].run('cd /; runuser -u postgres -- pg_dump -Fc mattermost | pg_restore -l') + '\n')
         shutil.copy(compose, site.shared / 'compose')
         for name in site.nodes:
-            (site.shared / 'docker').write_text(DOCKER.replace('NODE', name))
+            (site.shared / 'docker').write_text(DOCKER.replace('NODE', name).replace('FOLDER', FOLDER))
             site.hosts[name].run(f"""install /srv/docker /usr/local/bin
                 install -m 666 /dev/null /run/docker-calls
                 mkdir '{FOLDER}'; cd '{FOLDER}'; echo MATTERMOST_IMAGE_TAG={OLD} >.env
