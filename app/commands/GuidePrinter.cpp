@@ -382,6 +382,9 @@ void GuidePrinter::showQuestion()
                  (question->gate.takesOutput() ? u" [yes, paste]"_s : u" [yes]"_s);
     if ((std::exchange(m_prompt, prompt) == prompt && before == m_asked) || !question)
         return;
+    if (m_rollout->isRejected(m_asked) && !hasFailed && !state.runs.empty() &&
+        state.runs.back().step == state.current()->id)
+        say(u"  "_s + question->result.evidence.english()); // nobody pasted it, so nobody was told why
     if (question->result.isDoubtful)
         say(u"  What Rollcall sees speaks against a yes, so --confirm-manual does not answer this."_s);
     say(u"  "_s + prompt);

@@ -25,6 +25,7 @@ case $* in
   ps*) echo 4f2a; echo 9c1e ;; # the second is left over from compose run
   stop*) echo "stop NODE" >/srv/demo ;;
   up*) printf 'upgrade NODE %s\\nstart NODE\\n' "$tag" >/srv/demo ;;
+  *--version) echo 'postgres (PostgreSQL) 15.8' ;;
   *pg_restore*) cat /srv/listing ;;
 esac
 """

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuidePrinter.h"
 
+#include "guide/rollout/RunProofs.h"
 #include "unit/guide/RolloutBench.h"
 
 #include <QTemporaryFile>
@@ -64,6 +65,28 @@ TEST(GuidePrinter, OneServerIsNotDrainedAndAFailedCommandComesBeforeAnyQuestion)
     EXPECT_THAT(printed.readAll().toStdString(),
                 testing::AllOf(HasSubstr("A command of this step failed"), testing::Not(HasSubstr("Does gpgv")),
                                HasSubstr("app1 is stopped"), testing::Not(HasSubstr("drained"))));
+}
+
+TEST(GuidePrinter, SaysWhyTheOutputOfARunWasRejected)
+{
+    RolloutBench bench(1);
+    ProcedureRequest request = bench.plan(u"upgrade-with-downtime"_s).request;
+    request.values.insert(u"postgres"_s, u"14"_s);
+    bench.start(ProcedureBook::builtIn(u"mattermost"_s).value().plan(bench.cluster.bench.file, request).value());
+    bench.look();
+    CommandRun run{.id = QString(32, u'a'), .step = u"notes"_s, .login = u"database"_s};
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    run.status = RunStatus::Exited;
+    run.output = u"13.21\n"_s;
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    judgeRuns(*bench.rollout, bench.cluster.clock.utc());
+    QTemporaryFile printed;
+    ASSERT_TRUE(printed.open());
+    Output out(printed.handle());
+    GuidePrinter({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, {}, [] {}).update({}, true);
+    printed.seek(0);
+    EXPECT_THAT(printed.readAll().toStdString(),
+                testing::HasSubstr("This is PostgreSQL 13.21, but the upgrade needs 14"));
 }
 
 } // namespace rollcall::test
