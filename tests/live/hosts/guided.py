@@ -339,7 +339,7 @@ class Scenes:
         guide.see('A command of this step failed')
         database.run('mysql -e "CREATE DATABASE mattermost; CREATE TABLE mattermost.Posts AS SELECT 1 AS Id"')
         guide.run()
-        guide.see('The dump of the database mattermost .* holds the data')
+        guide.see('The dump of the database mattermost .* is whole, and holds the posts')
 
     def test_a_dead_nodes_log_in_another_folder_names_the_cause(self):
         self.open(start_nginx, 2)
