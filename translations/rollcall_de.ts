@@ -9481,10 +9481,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Protokollieren die Server auf dem Level DEBUG?</translation>
     </message>
     <message>
-        <source>Do the servers log at the level INFO again?</source>
-        <translation>Protokollieren die Server wieder auf dem Level INFO?</translation>
-    </message>
-    <message>
         <source>Do what the upgrade notes ask for beforehand</source>
         <translation>Erledigen, was die Upgrade-Hinweise vorab verlangen</translation>
     </message>
@@ -9810,10 +9806,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Put the old file back on {nodes} and load it.</source>
         <translation>Spielen Sie auf {nodes} die alte Datei zurück und laden Sie sie.</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>Setzen Sie die alten Werte wieder. Sie stehen in config-before.txt. Einstellungen, die nur beim Start gelesen werden, brauchen außerdem einen Neustart jedes Servers, der seitdem gestartet ist.</translation>
     </message>
     <message>
         <source>Stop the proxy.</source>
@@ -13831,10 +13823,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
         <translation>Diese Einstellungen werden nur beim Start gelesen: {keys}. Benutzer sind getrennt, bis der Server wieder läuft und der Proxy ihn wieder nutzt.</translation>
-    </message>
-    <message>
-        <source>Users are already being served by {serving}.</source>
-        <translation>Benutzer werden bereits von {serving} bedient.</translation>
     </message>
     <message>
         <source>Wait for {nodes}</source>
@@ -18782,6 +18770,34 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
         <translation>Rollcall konnte nicht lesen, welche Datenbank der Server verwendet; die Schritte nehmen daher den üblichen Namen. Heißt Ihre anders, setzen Sie database.name in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {bundled}, but the server runs {seen}. Upgrade it first, with downtime: gitlab-ctl pg-upgrade -V {bundled}</source>
+        <translation>{release} braucht {software} {bundled}, aber auf dem Server läuft {seen}. Aktualisieren Sie es zuerst, mit Unterbrechung: gitlab-ctl pg-upgrade -V {bundled}</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level {logLevel} again?</source>
+        <translation>Protokollieren die Server wieder auf dem Level {logLevel}?</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost. Users are cut off meanwhile.</source>
+        <translation>Starten Sie Mattermost neu. Benutzer sind währenddessen getrennt.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt.</source>
+        <translation>Setzen Sie wieder die alten Werte. Sie stehen in config-before.txt.</translation>
+    </message>
+    <message>
+        <source>These settings change: {keys}.</source>
+        <translation>Diese Einstellungen ändern sich: {keys}.</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}. Run the command only if a start failed or was cut off.</source>
+        <translation>Benutzer werden bereits von {serving} bedient. Führen Sie den Befehl nur aus, wenn ein Start fehlgeschlagen ist oder abgebrochen wurde.</translation>
+    </message>
+    <message>
+        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
+        <translation>mmctl erreicht jetzt vielleicht keinen Server. Aktivieren Sie wieder die Konfiguration, die vor diesem Verfahren galt.</translation>
     </message>
 </context>
 <context>

@@ -10002,10 +10002,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>¿El nivel de log de los servidores es DEBUG?</translation>
     </message>
     <message>
-        <source>Do the servers log at the level INFO again?</source>
-        <translation>¿El nivel de log de los servidores vuelve a ser INFO?</translation>
-    </message>
-    <message>
         <source>Do what the upgrade notes ask for beforehand</source>
         <translation>Hacer los preparativos que piden las notas de actualización</translation>
     </message>
@@ -10184,10 +10180,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
     <message>
         <source>Servers with different configurations have browsers reload again and again.</source>
         <translation>Si los servidores tienen configuraciones distintas, los navegadores recargan sin parar.</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>Restaure los valores anteriores. Están en config-before.txt. Los ajustes que solo se leen al arrancar requieren, además, reiniciar cada servidor que haya arrancado desde entonces.</translation>
     </message>
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
@@ -13831,10 +13823,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
         <translation>Estos ajustes solo se leen al arrancar: {keys}. Los usuarios quedan desconectados hasta que el servidor vuelva y el proxy lo use de nuevo.</translation>
-    </message>
-    <message>
-        <source>Users are already being served by {serving}.</source>
-        <translation>Los usuarios ya son atendidos por {serving}.</translation>
     </message>
     <message>
         <source>Wait for {nodes}</source>
@@ -18782,6 +18770,34 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
         <translation>Rollcall no pudo leer qué base de datos usa el servidor, así que los pasos toman el nombre habitual. Si la suya se llama de otro modo, indique database.name en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {bundled}, but the server runs {seen}. Upgrade it first, with downtime: gitlab-ctl pg-upgrade -V {bundled}</source>
+        <translation>{release} necesita {software} {bundled}, pero el servidor ejecuta {seen}. Actualícelo primero, con interrupción: gitlab-ctl pg-upgrade -V {bundled}</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level {logLevel} again?</source>
+        <translation>¿El nivel de log de los servidores vuelve a ser {logLevel}?</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost. Users are cut off meanwhile.</source>
+        <translation>Reinicie Mattermost. Mientras tanto, los usuarios quedan desconectados.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt.</source>
+        <translation>Restaure los valores anteriores. Están en config-before.txt.</translation>
+    </message>
+    <message>
+        <source>These settings change: {keys}.</source>
+        <translation>Cambian estos ajustes: {keys}.</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}. Run the command only if a start failed or was cut off.</source>
+        <translation>Los usuarios ya son atendidos por {serving}. Ejecute el comando solo si un arranque falló o se interrumpió.</translation>
+    </message>
+    <message>
+        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
+        <translation>Puede que mmctl no llegue ahora a ningún servidor. Vuelva a activar la configuración anterior a este procedimiento.</translation>
     </message>
 </context>
 <context>

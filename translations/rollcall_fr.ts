@@ -10002,10 +10002,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>Les logs des serveurs sont-ils au niveau DEBUG&#xa0;?</translation>
     </message>
     <message>
-        <source>Do the servers log at the level INFO again?</source>
-        <translation>Les logs des serveurs sont-ils revenus au niveau INFO&#xa0;?</translation>
-    </message>
-    <message>
         <source>Do what the upgrade notes ask for beforehand</source>
         <translation>Remplir les prérequis des notes de mise à niveau</translation>
     </message>
@@ -10184,10 +10180,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
     <message>
         <source>Servers with different configurations have browsers reload again and again.</source>
         <translation>Si les configurations des serveurs diffèrent, les navigateurs rechargent sans cesse la page.</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt. Pour les paramètres lus seulement au démarrage, redémarrez aussi chaque serveur lancé entre-temps.</translation>
     </message>
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
@@ -13831,10 +13823,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
         <translation>Ces paramètres ne sont lus qu’au démarrage&#xa0;: {keys}. Les utilisateurs sont déconnectés jusqu’à ce que le serveur soit revenu et que le proxy l’utilise à nouveau.</translation>
-    </message>
-    <message>
-        <source>Users are already being served by {serving}.</source>
-        <translation>Les utilisateurs sont déjà servis par {serving}.</translation>
     </message>
     <message>
         <source>Wait for {nodes}</source>
@@ -18781,7 +18769,35 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     </message>
     <message>
         <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
-        <translation>Rollcall n’a pas pu lire quelle base le serveur utilise ; les étapes prennent donc le nom habituel. Si la vôtre en porte un autre, indiquez database.name dans le fichier du cluster.</translation>
+        <translation>Rollcall n’a pas pu lire quelle base le serveur utilise&#xa0;; les étapes prennent donc le nom habituel. Si la vôtre en porte un autre, indiquez database.name dans le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {bundled}, but the server runs {seen}. Upgrade it first, with downtime: gitlab-ctl pg-upgrade -V {bundled}</source>
+        <translation>{release} nécessite {software} {bundled}, mais le serveur est en {seen}. Mettez-le d’abord à niveau, avec interruption&#xa0;: gitlab-ctl pg-upgrade -V {bundled}</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level {logLevel} again?</source>
+        <translation>Les logs des serveurs sont-ils revenus au niveau {logLevel}&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost. Users are cut off meanwhile.</source>
+        <translation>Redémarrez Mattermost. Les utilisateurs sont déconnectés pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt.</source>
+        <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt.</translation>
+    </message>
+    <message>
+        <source>These settings change: {keys}.</source>
+        <translation>Paramètres modifiés&#xa0;: {keys}.</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}. Run the command only if a start failed or was cut off.</source>
+        <translation>Les utilisateurs sont déjà servis par {serving}. N’exécutez la commande que si un démarrage a échoué ou a été interrompu.</translation>
+    </message>
+    <message>
+        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
+        <translation>mmctl risque de ne joindre aucun serveur. Réactivez la configuration antérieure à cette procédure.</translation>
     </message>
 </context>
 <context>

@@ -9820,10 +9820,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>サーバーのログレベルはDEBUGですか？</translation>
     </message>
     <message>
-        <source>Do the servers log at the level INFO again?</source>
-        <translation>サーバーのログレベルはINFOに戻りましたか？</translation>
-    </message>
-    <message>
         <source>Do what the upgrade notes ask for beforehand</source>
         <translation>アップグレードノートの事前作業を実施</translation>
     </message>
@@ -10002,10 +9998,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
     <message>
         <source>Servers with different configurations have browsers reload again and again.</source>
         <translation>サーバー間で設定が異なると、ブラウザーが再読み込みを繰り返します。</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>config-before.txtにある元の値に戻します。起動時にのみ読み込まれる設定項目では、変更後に起動した各サーバーの再起動も必要です。</translation>
     </message>
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
@@ -13632,10 +13624,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
         <translation>次の設定項目は起動時にのみ読み込まれます: {keys}。サーバーが復帰してプロキシが転送を再開するまで、ユーザーの接続は切断されます。</translation>
-    </message>
-    <message>
-        <source>Users are already being served by {serving}.</source>
-        <translation>すでに{serving}がユーザーに応答しています。</translation>
     </message>
     <message>
         <source>Wait for {nodes}</source>
@@ -18560,6 +18548,34 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>Rollcall could not read which database the server uses, so the steps take the usual name. If yours has another, set database.name in the cluster file.</source>
         <translation>サーバーが使うデータベースを読み取れなかったため、手順では標準の名前を使います。名前が異なる場合は、クラスターファイルで database.name を設定してください。</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {bundled}, but the server runs {seen}. Upgrade it first, with downtime: gitlab-ctl pg-upgrade -V {bundled}</source>
+        <translation>{release} には {software} {bundled} が必要ですが、サーバーは {seen} です。先にアップグレードしてください（停止を伴います）: gitlab-ctl pg-upgrade -V {bundled}</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level {logLevel} again?</source>
+        <translation>サーバーのログレベルは{logLevel}に戻りましたか？</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost. Users are cut off meanwhile.</source>
+        <translation>Mattermostを再起動します。その間、ユーザーの接続は切断されます。</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt.</source>
+        <translation>config-before.txtにある元の値に戻します。</translation>
+    </message>
+    <message>
+        <source>These settings change: {keys}.</source>
+        <translation>変更する設定項目: {keys}。</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}. Run the command only if a start failed or was cut off.</source>
+        <translation>すでに{serving}がユーザーに応答しています。このコマンドは、起動が失敗または中断した場合にのみ実行してください。</translation>
+    </message>
+    <message>
+        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
+        <translation>現在、mmctlはサーバーに接続できない可能性があります。この手順を始める前の設定を有効に戻します。</translation>
     </message>
 </context>
 <context>

@@ -158,10 +158,18 @@ private:
                                  : QString();
         }
         step.exit = gates(from.backExit, step.id, nodes);
-        if (step.exit.empty())
-            step.exit = {{.id = step.id + u".confirmed"_s,
-                          .question = text(QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Is this done?")), nodes),
-                          .isProvenByRun = true}};
+        // A proxy whose file was changed but not loaded looks fine, until the next reload.
+        const bool mayBeHalfDone =
+            forward.id == m_request.values.value(UnfinishedKey) && forward.commands.size() > 1 &&
+            std::ranges::any_of(from.commands, [](const CommandTemplate &each) {
+                return each.operation == "proxy.drain"_L1 || each.operation == "proxy.restore"_L1;
+            });
+        if (step.exit.empty() ||
+            (mayBeHalfDone && std::ranges::count(step.exit, GateKind::Confirmed, &Gate::kind) == 0))
+            step.exit.push_back(
+                {.id = step.id + u".confirmed"_s,
+                 .question = text(QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Is this done?")), nodes),
+                 .isProvenByRun = true});
         return step;
     }
 
@@ -170,6 +178,9 @@ private:
     {
         const bool isMixed = std::ranges::any_of(
             m_steps, [this](const ProcedureStep &step) { return step.isMixed && m_request.undo.contains(step.id); });
+        const bool beginsWithAll = std::ranges::any_of(m_steps, [this](const ProcedureStep &step) {
+            return step.traits.has(PlanTrait::ChangesAll) && step.id == m_request.undo.front();
+        });
         m_steps.clear();
         m_names.clear();
         m_effects.clear();
@@ -185,7 +196,7 @@ private:
             m_steps.push_back(step->second);
             m_names.append(step->second.name());
         }
-        if (asks) {
+        if (asks || (beginsWithAll && m_steps.size() > 1)) { // the nodes are still as the procedure left them
             m_steps[0].drained = m_steps[1].drained;
             m_steps[0].worked = m_steps[1].worked;
         }

@@ -70,6 +70,8 @@ QString performerName(ProcedureStep::Performer performer); ///< `person`, `progr
 /// A value of a request: `yes` if release 0.5 or an earlier one began the procedure. Those stopped a single server's
 /// proxy and copied the program, so the steps have to deal with what that left.
 inline constexpr QLatin1StringView FormerKey("isFormer");
+/// A value of a rollback's request: the id of the step that was given up halfway.
+inline constexpr QLatin1StringView UnfinishedKey("unfinished");
 
 /// What a plan is made for.
 struct ProcedureRequest

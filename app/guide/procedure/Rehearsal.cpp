@@ -54,6 +54,7 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"replace"_L1, "upgrade {node} {to}"_L1},
         Row{"start"_L1, "start {node}"_L1},
         Row{"start-again"_L1, "start {node}"_L1},
+        Row{"await-rest"_L1, "start {node}"_L1},
         Row{"restart-kept"_L1, "stop {node}"_L1},
         Row{"restart-kept"_L1, "start {node}"_L1},
         Row{"stop-proxy"_L1, "stop proxy"_L1},

@@ -9,7 +9,7 @@ namespace rollcall::test {
 void PrintTo(const WalkedSite &site, std::ostream *out)
 {
     *out << site.procedure.toStdString() << ' ' << site.strategy.toStdString() << ' ' << site.nodes << ' '
-         << int(site.kind);
+         << int(site.kind) << ' ' << site.trait;
 }
 
 namespace {
@@ -114,6 +114,11 @@ TEST(Switch, CanBeFinishedOrUndoneWhereverItIsCut)
     EXPECT_GT(cuts, 24);
 }
 
+WalkedSite inDatabase(const QString &strategy, int nodes, Kind kind = Kind::Tarball)
+{
+    return {u"config-change"_s, strategy, nodes, kind, WalkedSite::ConfigInDatabase};
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Sites, Walk,
     testing::Values(
@@ -125,7 +130,11 @@ INSTANTIATE_TEST_SUITE_P(
         WalkedSite{u"config-change"_s, {}}, WalkedSite{u"config-change"_s, {}, 1, Kind::Docker},
         WalkedSite{u"config-change"_s, u"reload"_s, 2}, WalkedSite{u"config-change"_s, u"restart"_s, 2},
         WalkedSite{u"config-change"_s, u"one-at-a-time"_s, 2}, WalkedSite{u"config-change"_s, u"interruption"_s, 2},
-        WalkedSite{u"config-repair"_s, {}, 3}, WalkedSite{u"add-node"_s, {}, 2}, WalkedSite{u"remove-node"_s, {}, 2}));
+        WalkedSite{u"config-repair"_s, {}, 3}, WalkedSite{u"add-node"_s, {}, 2}, WalkedSite{u"remove-node"_s, {}, 2},
+        inDatabase({}, 1), inDatabase({}, 1, Kind::Docker), inDatabase(u"reload-in-database"_s, 2),
+        inDatabase(u"restart-in-database"_s, 2), inDatabase(u"interruption-in-database"_s, 1),
+        inDatabase(u"interruption-in-database"_s, 2),
+        WalkedSite{u"maintain"_s, {}, 2, Kind::Tarball, WalkedSite::Reboots}, WalkedSite{u"capture"_s, {}, 2}));
 
 } // namespace
 } // namespace rollcall::test

@@ -32,7 +32,7 @@ public:
             link(u"bin"_s, u"stand-in"_s,
                  u"sudo ssh systemctl wget nginx pg_dump pg_restore psql postgres mmctl sudoedit docker apt-get "
                  u"apt-mark "
-                 "dpkg dpkg-deb update-system timeout useradd"_s);
+                 "dpkg dpkg-deb update-system timeout useradd systemd-run journalctl"_s);
             link(u"mishaps"_s, u"mishap"_s,
                  u"mv rm cp tar tee sed install mkdir chown wget pg_dump apt-get docker systemctl nginx"_s);
             for (const QString &version : {Old, Minor, Patch}) {
@@ -123,7 +123,9 @@ public:
             if (node == absent)
                 continue;
             site += "    server 10.0.0." + node.mid(3).toLatin1() + ":8065;\n";
-            write(folder(node), {{u"config/config.json"_s, padded(R"({"TeamSettings": {"SiteName": "before"}})")},
+            write(folder(node), {{u"config/config.json"_s, padded(R"({"TeamSettings": {"SiteName": "before"},)"
+                                                                  "\n"
+                                                                  R"("LogSettings": {"FileLevel": "INFO"}})")},
                                  {u"data/first upload"_s, padded("upload")},
                                  {u"logs/mattermost.log"_s, "log"},
                                  {u"plugins/jitsi/plugin.json"_s, "plugin"},

@@ -24,6 +24,7 @@ struct WalkedSite
     QString strategy;
     int nodes = 1;
     InstallSettings::Kind kind = InstallSettings::Kind::Tarball;
+    enum Trait { Plain, ConfigInDatabase, Reboots } trait = Plain;
 };
 
 enum class Mishap { None, Fails, Killed, FullDisk, CutConnection, KilledGuide, DoesNotStart, ServesBadly };
@@ -99,17 +100,21 @@ private:
                 {{u"config/config.json"_s, WalkedHosts::padded(R"({"TeamSettings": {"SiteName": "odd"}})")}});
         for (const QString &name : std::as_const(m_names)) {
             Node &node = m_bench.cluster.node(name);
-            node.configHash = m_settings[name] = m_hosts.setting(name);
+            node.configHash = node.fileHash = m_settings[name] = m_hosts.setting(name);
             node.isRunning = node.isInProxy = m_hosts.isInProxyFile(name);
             m_left[name] = usersFiles(name);
         }
         m_bench.cluster.uploads = [this](const Node &node) {
-            return m_isBad && m_walk.mishap == Mishap::ServesBadly && isChanged(node.version, node.configHash)
+            return m_isBad && m_walk.mishap == Mishap::ServesBadly && isChanged(node.version, settingInUse(node))
                        ? Attempts{.broken = 6}
                        : Attempts{.worked = 6, .seconds = 0.3};
         };
         m_isBad = m_walk.mishap >= Mishap::DoesNotStart;
     }
+    bool isInDatabase() const { return m_walk.site.trait == WalkedSite::ConfigInDatabase; }
+    QString storedSetting(const QString &node) const { return isInDatabase() ? m_inDatabase : m_hosts.setting(node); }
+    /// A node reports a change in the database at once, also of what it reads only when it starts.
+    QString settingInUse(const Node &node) const { return isInDatabase() ? node.fileHash : node.configHash; }
     bool isChanged(const QString &version, const QString &setting) const
     {
         return version != WalkedHosts::Old || setting == u"after";
@@ -125,7 +130,11 @@ private:
                            .node = m_kind.needsName() ? u"app2"_s : QString(),
                            .values = m_hosts.values(m_names)};
         if (m_kind.isReconfiguration())
-            request.choices.keys = {u"TeamSettings.SiteName"_s};
+            request.choices.keys = {isInDatabase() && m_walk.site.strategy.isEmpty() ? u"SqlSettings.MaxOpenConns"_s
+                                                                                     : u"TeamSettings.SiteName"_s};
+        request.choices.isConfigInDatabase = isInDatabase();
+        if (m_walk.site.trait == WalkedSite::Reboots)
+            request.choices.values.insert(u"reboots"_s, u"yes"_s);
         if (m_kind.isMaintenance())
             request.choices.values.insert(u"command"_s, u"sudo update-system"_s);
         request.choices.values.insert(u"sha256"_s, m_tools.checksum(m_to));
@@ -169,8 +178,14 @@ private:
             if (!state().current())
                 continue;
             const ProcedureStep step = *state().current();
-            if (state().phase != RolloutPhase::Entering && !m_runs.contains(step.id) && !begin(step))
-                return false;
+            if (state().phase != RolloutPhase::Entering && !m_runs.contains(step.id)) {
+                if (!begin(step))
+                    return false;
+                if (!step.commands.empty() && draw(2) == 0) { // people read first, and the guide may go on meanwhile
+                    m_bench.look();
+                    continue;
+                }
+            }
             const bool hasStopped = !runCommands(step) || isStuck();
             if (hasStopped && !plan.isRollback() && m_walk.way != WayOn::TryAgain)
                 return false;
@@ -263,8 +278,12 @@ private:
             run.exitStatus =
                 run.status != RunStatus::Exited ? 0 : std::max(result.status, int(mishap == Mishap::Fails));
             run.output = result.output;
-            for (const QString &event : m_hosts.takeEvents())
-                apply(event.section(u' ', 0, 0), event.section(u' ', 1));
+            for (const QString &event : m_hosts.takeEvents()) {
+                if (event.endsWith(u" config"))
+                    run.exitStatus += changeDatabase(event.contains(u" edit ")) ? 0 : 1;
+                else
+                    apply(event.section(u' ', 0, 0), event.section(u' ', 1));
+            }
         }
         if (mishap == Mishap::KilledGuide)
             killGuide();
@@ -282,6 +301,22 @@ private:
         m_bench.look();
     }
 
+    /// False: there is no server that could take the change.
+    bool changeDatabase(bool isThroughServer)
+    {
+        std::vector<Node> &nodes = m_bench.cluster.nodes;
+        if (isThroughServer && std::ranges::none_of(nodes, &Node::isRunning))
+            return false;
+        m_inDatabase = state().plan->isRollback() ? u"before"_s : u"after"_s;
+        for (Node &node : nodes) {
+            if (isThroughServer)
+                node.configHash = m_inDatabase;
+            if (isThroughServer && m_walk.site.strategy.startsWith(u"reload"))
+                node.fileHash = m_inDatabase;
+        }
+        return true;
+    }
+
     void apply(const QString &host, const QString &verb)
     {
         SimulatedCluster &cluster = m_bench.cluster;
@@ -292,13 +327,17 @@ private:
             return expectNobodyCutOff();
         }
         Node &node = cluster.node(host);
-        node.fileHash = m_hosts.setting(host);
+        if (verb == u"start" && node.isRunning)
+            return;
+        node.fileHash = storedSetting(host);
         node.installed = m_hosts.installed(host);
         if (verb == u"reload" && node.isRunning && !node.fileHash.isEmpty())
             node.configHash = node.fileHash;
-        if (verb == u"stop" || verb == u"restart")
+        if (verb == u"stop" || verb.endsWith(u"restart"))
             node.isRunning = false;
-        expectNobodyCutOff();
+        expectNobodyCutOff(verb == u"start");
+        for (int i = 0; i < 2 && verb == u"host-restart"; ++i)
+            m_bench.look();
         const bool canStart =
             !node.installed.isEmpty() && !node.fileHash.isEmpty() &&
             !(m_isBad && m_walk.mishap == Mishap::DoesNotStart && isChanged(node.installed, node.fileHash));
@@ -388,7 +427,8 @@ private:
             const QString setting = !isForward                   ? m_settings[name]
                                     : m_kind.isReconfiguration() ? u"after"_s
                                                                  : u"before"_s;
-            if (isMember && (node.configHash != setting || m_hosts.setting(name) != setting))
+            if (isMember &&
+                (node.configHash != setting || settingInUse(node) != setting || storedSetting(name) != setting))
                 fault(2, u"%1 does not have the setting \"%2\" at the end"_s.arg(name, setting));
         }
     }
@@ -412,7 +452,9 @@ private:
     void expectFilesKept()
     {
         for (const QString &name : std::as_const(m_names)) {
-            if (usersFiles(name) != m_left[name] && !(m_kind.addsNode() && name == u"app2"))
+            WalkedHosts::Files files = usersFiles(name);
+            files.removeIf([](const auto &file) { return file.key().startsWith(u"config/sed"); }); // of a killed sed -i
+            if (files != m_left[name] && !(m_kind.addsNode() && name == u"app2"))
                 fault(2, u"the files of %1 are not what its users left"_s.arg(name));
         }
         if (!backups().contains(m_backups))
@@ -422,12 +464,15 @@ private:
             fault(2, u"this was left behind: "_s + left.front());
     }
 
-    void expectNobodyCutOff()
+    /// The proxy passes over a node that is still to start, but one that stops or is put in loses requests.
+    void expectNobodyCutOff(bool isAtStart = false)
     {
         const SimulatedCluster &cluster = m_bench.cluster;
         const bool isServed =
-            cluster.isProxyRunning && std::ranges::any_of(cluster.nodes, &Node::isInProxy) &&
-            std::ranges::none_of(cluster.nodes, [](const Node &node) { return node.isInProxy && !node.isRunning; });
+            cluster.isProxyRunning &&
+            std::ranges::any_of(cluster.nodes, [](const Node &node) { return node.isInProxy && node.isRunning; }) &&
+            (isAtStart ||
+             std::ranges::none_of(cluster.nodes, [](const Node &node) { return node.isInProxy && !node.isRunning; }));
         if (!isServed && !(m_hasAnnouncedDowntime && state().plan->isDowntime(*state().current())))
             fault(3, u"users are cut off in "_s + state().current()->id);
     }
@@ -471,6 +516,7 @@ private:
     QSet<QByteArray> m_backups;
     QMap<QString, int> m_runs; ///< how often each step's commands were tried; -1: they have succeeded
     std::vector<int> m_schemaBefore;
+    QString m_inDatabase = u"before"_s;
     QString m_failure;
     int m_journals = 0;
     bool m_hasHappened = false;
