@@ -326,6 +326,11 @@ void PlanBuilder::judgeMinimums(const Version &from, const Version &to)
             values.insert(u"seen"_s, isOnlyMinor ? exact.toString() : QString::number(seen));
             if (const QString source = m_input.facts.value(it.key() + u".source"_s); !source.isEmpty())
                 values.insert(u"seenIn"_s, source);
+            // Only the last release before that major is sure to bring the newer one along.
+            if (!m_data.stops.empty() && it.key() == "PostgreSQL"_L1 &&
+                m_input.facts.value(u"database"_s) == u"local" && !m_plan.path.empty() &&
+                to <= m_plan.path.front().version)
+                values.insert(u"bundled"_s, QString::number(least));
             add(Kind::MinimumUnmet, Weight::Refusal, values, it->source);
         } else if (!isMet && had.value(it.key()) != it->version && !isOtherDatabase) {
             add(Kind::Minimum, Weight::Warning, values, it->source);

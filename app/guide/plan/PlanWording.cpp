@@ -84,6 +84,9 @@ const char *sentenceOf(const PlanReason &reason)
             return QT_TRANSLATE_NOOP("Wording",
                                      "{release} needs {software} {version} or later, but the trial's backup "
                                      "comes from {software} {seen}. Upgrade it first, then try a new backup.");
+        if (reason.values.contains(u"bundled"_s))
+            return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {bundled}, but the server runs {seen}. "
+                                                "Upgrade it first, with downtime: gitlab-ctl pg-upgrade -V {bundled}");
         if (reason.values.contains(u"major"_s))
             return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {major} ({version} unless it is the "
                                                 "bundled one), but the server runs {seen}. Upgrade it first.");

@@ -83,6 +83,10 @@ void addSiteValues(ProcedureRequest &stage, const ClusterState &state, const Clu
     if (facts.value(u"ClusterSettings.ReadOnlyConfig"_s) == u"false" ||
         facts.value(u"ClusterSettings.Enable"_s) == u"false")
         stage.values.insert(u"readOnly"_s, u"no"_s);
+    static const QRegularExpression Word(u"\\A[A-Za-z]+\\z"_s);
+    if (const QString level = facts.value(u"LogSettings.FileLevel"_s);
+        stage.kind().change == ProcedureKind::Change::Logging && level.contains(Word))
+        stage.values.insert(u"logLevel"_s, level);
     if (file.proxy.kind.isEmpty() && proxyKindOf(state) != u"nginx")
         stage.values.insert(u"seenProxy"_s, proxyKindOf(state));
     if (const QString sticky = gates::stickyNodeOf(state); !sticky.isEmpty())
@@ -93,13 +97,9 @@ void addSiteValues(ProcedureRequest &stage, const ClusterState &state, const Clu
 void addFirstStepValues(Preparation &made, const UpgradeData &data, const ClusterFacts &facts)
 {
     QMap<QString, QString> &values = made.stage.values;
-    const QString postgres = u"PostgreSQL"_s;
-    for (const Minimum &minimum : data.minimums) {
-        if (made.plan.from < minimum.minor && minimum.minor <= Version::parse(made.stage.to) &&
-            minimum.needs.contains(postgres) && facts.value(postgres).toInt() == 0 &&
-            values.value(u"driver"_s) != u"mysql")
-            values.insert(u"postgres"_s, minimum.needs.value(postgres));
-    }
+    if (const QString least = postgresToCheck(made, data, facts);
+        !least.isEmpty() && values.value(u"driver"_s) != u"mysql")
+        values.insert(u"postgres"_s, least);
     const bool hasTasks = isBeyondData(made.plan) || std::ranges::any_of(made.tasks, [](const PlanTask &task) {
                               return task.due == PlanTask::Due::Before && task.laterStage.isEmpty() &&
                                      !task.id.startsWith("postgres-"_L1); // its output is judged

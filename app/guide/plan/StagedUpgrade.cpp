@@ -12,6 +12,19 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
+QString postgresToCheck(const Preparation &made, const UpgradeData &data, const ClusterFacts &facts)
+{
+    const QString postgres = u"PostgreSQL"_s;
+    if (made.plan.path.empty() || facts.value(postgres).toInt() > 0)
+        return {};
+    QString least;
+    for (const Minimum &minimum : data.minimums) {
+        if (made.plan.from < minimum.minor && minimum.minor <= made.plan.path.front().version)
+            least = minimum.needs.value(postgres, least);
+    }
+    return least;
+}
+
 void prepareStage(Preparation &made, const ClusterState &state, const PlanInput &input, const UpgradeData &data,
                   const Wording &wording)
 {
@@ -45,13 +58,9 @@ void prepareStage(Preparation &made, const ClusterState &state, const PlanInput 
         if (!row.note.sets.isEmpty() && row.stage == stage && row.part != PlanNote::Part::NotConcerned)
             values.insert(row.note.sets, u"yes"_s);
     }
-    const QString postgres = u"PostgreSQL"_s;
-    for (const Minimum &minimum : data.minimums) {
-        if (plan.from < minimum.minor && minimum.minor <= stage.version && minimum.needs.contains(postgres) &&
-            input.facts.value(postgres).toInt() == 0) {
-            values.insert(u"checksPostgres"_s, u"yes"_s);
-            values.insert(u"postgres"_s, minimum.needs.value(postgres).section(u'.', 0, 0));
-        }
+    if (const QString least = postgresToCheck(made, data, input.facts); !least.isEmpty()) {
+        values.insert(u"checksPostgres"_s, u"yes"_s);
+        values.insert(u"postgres"_s, least.section(u'.', 0, 0));
     }
 }
 

@@ -6,6 +6,9 @@
 
 namespace rollcall {
 
+/// For any product: the version that a step of the first stage has to check for. Empty if the running one is known, or
+/// the stage needs no newer one.
+QString postgresToCheck(const Preparation &made, const UpgradeData &data, const ClusterFacts &facts);
 /// For a product with stops: judges the installation, and gives the first stage the values that choose its steps.
 void prepareStage(Preparation &made, const ClusterState &state, const PlanInput &input, const UpgradeData &data,
                   const Wording &wording);

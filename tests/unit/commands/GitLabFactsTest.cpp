@@ -145,7 +145,7 @@ TEST_F(GitLabFacts, OnlyABundledPostgreSqlIsConvertedByThePackage)
                 testing::AllOf(Not(HasSubstr("Upgrade it first")), HasSubstr("data of PostgreSQL 16")));
     site(u"17.11.7"_s, plain);
     database(u"14.17"_s);
-    EXPECT_THAT(to(u"18.0.6"_s), HasSubstr("but the server runs 14"));
+    EXPECT_THAT(to(u"18.0.6"_s), HasSubstr("runs 14. Upgrade it first, with downtime: gitlab-ctl pg-upgrade -V 16"));
 
     for (const QString &host : {u"10.0.1.1"_s, u"10.0.0.1"_s}) { // also the distribution's, beside GitLab
         databaseHost = host;

@@ -165,6 +165,17 @@ TEST(Site, TheSystemIsJudgedAndNotAskedAbout)
     EXPECT_EQ(std::ranges::count(recent->made.tasks, u"glibc-234"_s, &PlanTask::id), 0);
 }
 
+TEST(Site, ACaptureGoesBackToTheLevelThatWasSet)
+{
+    Planned site(u"10.11.2"_s, {});
+    ConfigFact config;
+    config.values.insert(u"LogSettings.FileLevel"_s, u"ERROR"_s);
+    site.bench.cluster.bench.answer(1, u"config"_s, {config});
+    site.request.choices = {.procedure = u"capture"_s};
+    site.plan();
+    EXPECT_THAT(site.commands(), testing::AllOf(HasSubstr("ERROR"), Not(HasSubstr("INFO"))));
+}
+
 TEST(OnlyWhatApplies, NoStepAsksForTasksIfThereAreNone)
 {
     EXPECT_EQ(Planned(u"10.11.2"_s, u"10.11.3"_s).steps().steps.front().id, u"backup");
