@@ -18799,6 +18799,10 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
         <translation>mmctl erreicht jetzt vielleicht keinen Server. Aktivieren Sie wieder die Konfiguration, die vor diesem Verfahren galt.</translation>
     </message>
+    <message>
+        <source>Go back to the old configuration</source>
+        <translation>Zur alten Konfiguration zurückkehren</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -18799,6 +18799,10 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
         <translation>Puede que mmctl no llegue ahora a ningún servidor. Vuelva a activar la configuración anterior a este procedimiento.</translation>
     </message>
+    <message>
+        <source>Go back to the old configuration</source>
+        <translation>Volver a la configuración anterior</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

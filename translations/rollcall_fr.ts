@@ -18799,6 +18799,10 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
         <translation>mmctl risque de ne joindre aucun serveur. Réactivez la configuration antérieure à cette procédure.</translation>
     </message>
+    <message>
+        <source>Go back to the old configuration</source>
+        <translation>Revenir à l’ancienne configuration</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

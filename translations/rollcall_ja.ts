@@ -18577,6 +18577,10 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
         <translation>現在、mmctlはサーバーに接続できない可能性があります。この手順を始める前の設定を有効に戻します。</translation>
     </message>
+    <message>
+        <source>Go back to the old configuration</source>
+        <translation>元の設定に戻す</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -133,7 +133,7 @@ void GuidePrinter::interrupted()
     if (const CommandRun *run = state.openRun())
         lines << u"a command may still be running on %1; going on fetches its result, and does not repeat it"_s.arg(
             run->login);
-    lines << u"to go on: "_s + commandFor(u"--resume"_s);
+    lines << u"to go on: "_s + commandFor(state.plan->isRollback() ? u"rollback"_s : u"--resume"_s);
     if (!state.openRun() && !state.plan->isRollback() && !m_rollout->remainingUndo().empty())
         lines << u"to roll back: "_s + commandFor(u"rollback"_s);
     complainInLines(m_terminal.errors, lines.join(u'\n'));

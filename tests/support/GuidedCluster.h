@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "support/FakeHosts.h"
 #include "support/FixtureClusters.h"
 #include "support/WaitFor.h"
 #include "ui/models/GuideSessions.h"
@@ -15,8 +16,17 @@ namespace rollcall::test {
 class GuidedCluster
 {
 public:
-    explicit GuidedCluster(int nodes = 2) : bench(nodes)
+    explicit GuidedCluster(int nodes = 2, bool hasLogins = false)
+        : bench(nodes,
+                [hasLogins](ClusterFile &file) {
+                    for (Node &node : file.nodes)
+                        node.ssh = hasLogins ? node.name : node.ssh;
+                }),
+          m_hasLogins(hasLogins)
     {
+        hosts.say = [](FakeCollection &collection, const HostCommand &command) {
+            Q_EMIT collection.ended(command, {});
+        };
         key = clusters.add(ClusterFixture(bench.cluster.bench.file.name, nodes, bench.cluster.clock));
         sweep();
         makeGuide();
@@ -30,6 +40,7 @@ public:
     bool isBuiltIn = false; ///< whether the cluster counts as the built-in one
     QString refusal;        ///< if not empty, the built-in cluster refuses everything
     std::set<QString> done; ///< steps whose commands were run
+    FakeAccess hosts;
     std::unique_ptr<GuideSessions> guide;
 
     FakeClock &clock() { return bench.cluster.clock; }
@@ -47,7 +58,8 @@ public:
                           [this](const QString &line, const Rehearsal::Done &answer) {
                               commands << line;
                               answer(refusal.isEmpty() ? Result<QString>(u"ok"_s) : Error{u"refused"_s, refusal});
-                          }});
+                          }},
+            m_hasLogins ? &hosts : nullptr);
         EXPECT_TRUE(waitFor([this] { return guide->isSearched(); }));
     }
 
@@ -114,6 +126,9 @@ public:
         }
         return step() == u"hold1.app1.undrain";
     }
+
+private:
+    bool m_hasLogins;
 };
 
 } // namespace rollcall::test

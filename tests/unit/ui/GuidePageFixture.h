@@ -21,6 +21,8 @@ namespace rollcall::test {
 class GuidePageTest : public testing::Test
 {
 protected:
+    explicit GuidePageTest(bool hasLogins = false) : cluster(2, hasLogins) {}
+
     QTemporaryDir scratch;
     QSettings settings{scratch.filePath(u"settings.ini"_s), QSettings::IniFormat};
     Theme theme{*qApp, settings};

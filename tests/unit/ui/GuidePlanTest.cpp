@@ -90,5 +90,27 @@ TEST_F(GuidePageTest, ThePlanRemembersARollback)
     EXPECT_TRUE(shows(u"was rolled back on"_s) && shows(u"Uploads fail"_s));
 }
 
+class GuidePageWithLogins : public GuidePageTest
+{
+protected:
+    GuidePageWithLogins() : GuidePageTest(true) {}
+};
+
+TEST_F(GuidePageWithLogins, AsksBeforeItReadsTheInstallationAndThenFollowsIt)
+{
+    cluster.hosts.say = [this](FakeCollection &collection, const HostCommand &command) {
+        if (!cluster.clusters.agreed.empty() && command.name.startsWith(InstallationPrefix))
+            Q_EMIT collection.output(command, "Site.program=missing\n");
+        Q_EMIT collection.ended(command, {HostOutcome::Status::Ok});
+    };
+    open();
+    click(u"hosts:plan.installation_unread"_s);
+    ASSERT_EQ(prompts.confirmations.size(), 1U);
+    ASSERT_EQ(cluster.clusters.agreed.size(), 1U);
+    EXPECT_TRUE(cluster.clusters.agreed.front().front().name.contains(u"Site.program"));
+    EXPECT_TRUE(waitFor([this] { return shows(u"/opt/mattermost"_s) && find<QWidget>(u"section:blockers"_s); }));
+    EXPECT_FALSE(find<QPushButton>(u"guideStart"_s)->isEnabled());
+}
+
 } // namespace
 } // namespace rollcall::test

@@ -21,7 +21,8 @@ namespace {
 class GuideStage
 {
 public:
-    GuideStage(const MakeStage &make, int nodes, QSize size = QSize(1280, 800)) : m_stage(make()), cluster(nodes)
+    GuideStage(const MakeStage &make, int nodes, QSize size = QSize(1280, 800), bool hasLogins = false)
+        : m_stage(make()), cluster(nodes, hasLogins)
     {
         window = std::make_unique<MainWindow>(MainWindow::Parts{.clusters = cluster.clusters,
                                                                 .theme = m_stage->theme(),
@@ -90,6 +91,17 @@ void plans(const MakeStage &make)
     if (auto *fold = guide.window->currentPage()->findChild<QAbstractButton *>(u"fold:questions"_s))
         fold->click();
     guide.take(u"guide-audit"_s);
+}
+
+void installation(const MakeStage &make)
+{
+    GuideStage guide(make, 2, QSize(1280, 800), true);
+    guide.show();
+    waitFor([&] { return !guide.window->findChild<QComboBox *>(u"guideVersion"_s)->currentText().isEmpty(); });
+    guide.take(u"guide-unread"_s);
+    guide.press(u"hosts:plan.installation_unread"_s);
+    guide.stage().takeDialog(u"guide-unread-consent"_s);
+    delete guide.window->findChild<QDialog *>(u"confirmation"_s);
 }
 
 void progress(const MakeStage &make)
@@ -168,7 +180,7 @@ void troubles(const MakeStage &make)
         guide.cluster.sweep();
     guide.take(u"guide-stalled"_s);
     guide.press(u"guideAbort"_s);
-    guide.stage().takeDialog(u"guide-abort-losses"_s);
+    guide.stage().takeDialog(u"guide-abort-started"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
 }
 
@@ -187,6 +199,9 @@ void holds(const MakeStage &make)
     drained.cluster.holdAndDrain();
     drained.show();
     drained.take(u"guide-held-drained"_s);
+    drained.press(u"guidePrimary"_s);
+    drained.stage().takeDialog(u"guide-rollback"_s);
+    delete drained.window->findChild<QDialog *>(u"confirmation"_s);
     drained.cluster.sweep();
     drained.window->showPage(u"board"_s);
     drained.take(u"guide-held-board"_s);
@@ -247,6 +262,7 @@ void corners(const MakeStage &make)
 void guidePages(const MakeStage &make)
 {
     plans(make);
+    installation(make);
     troubles(make);
     progress(make);
     holds(make);
