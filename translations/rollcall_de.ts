@@ -18780,10 +18780,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Protokollieren die Server wieder auf dem Level {logLevel}?</translation>
     </message>
     <message>
-        <source>Restart Mattermost. Users are cut off meanwhile.</source>
-        <translation>Starten Sie Mattermost neu. Benutzer sind währenddessen getrennt.</translation>
-    </message>
-    <message>
         <source>Set the old values again. They are in config-before.txt.</source>
         <translation>Setzen Sie wieder die alten Werte. Sie stehen in config-before.txt.</translation>
     </message>
@@ -18796,12 +18792,32 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Benutzer werden bereits von {serving} bedient. Führen Sie den Befehl nur aus, wenn ein Start fehlgeschlagen ist oder abgebrochen wurde.</translation>
     </message>
     <message>
-        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
-        <translation>mmctl erreicht jetzt vielleicht keinen Server. Aktivieren Sie wieder die Konfiguration, die vor diesem Verfahren galt.</translation>
-    </message>
-    <message>
         <source>Go back to the old configuration</source>
         <translation>Zur alten Konfiguration zurückkehren</translation>
+    </message>
+    <message>
+        <source>Go back to the old configuration, and start Mattermost on {nodes} with it</source>
+        <translation>Zur alten Konfiguration zurückkehren und Mattermost auf {nodes} damit starten</translation>
+    </message>
+    <message>
+        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
+        <translation>Aktivieren Sie wieder die frühere Konfiguration. Das macht auch alle anderen Einstellungsänderungen seitdem rückgängig.</translation>
+    </message>
+    <message>
+        <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
+        <translation>Notieren Sie, welche Konfiguration aktiv ist. Solange kein Server läuft, führt der Weg zurück nur über die Datenbank.</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost.</source>
+        <translation>Starten Sie Mattermost neu.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Setzen Sie die alten Werte wieder. Sie stehen in config-before.txt. Einstellungen, die nur beim Start gelesen werden, brauchen außerdem einen Neustart jedes Servers, der seitdem gestartet ist.</translation>
+    </message>
+    <message>
+        <source>A rollback needs the old values.</source>
+        <translation>Für ein Rollback werden die alten Werte gebraucht.</translation>
     </message>
 </context>
 <context>

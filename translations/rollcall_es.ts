@@ -18780,10 +18780,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>¿El nivel de log de los servidores vuelve a ser {logLevel}?</translation>
     </message>
     <message>
-        <source>Restart Mattermost. Users are cut off meanwhile.</source>
-        <translation>Reinicie Mattermost. Mientras tanto, los usuarios quedan desconectados.</translation>
-    </message>
-    <message>
         <source>Set the old values again. They are in config-before.txt.</source>
         <translation>Restaure los valores anteriores. Están en config-before.txt.</translation>
     </message>
@@ -18796,12 +18792,32 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Los usuarios ya son atendidos por {serving}. Ejecute el comando solo si un arranque falló o se interrumpió.</translation>
     </message>
     <message>
-        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
-        <translation>Puede que mmctl no llegue ahora a ningún servidor. Vuelva a activar la configuración anterior a este procedimiento.</translation>
-    </message>
-    <message>
         <source>Go back to the old configuration</source>
         <translation>Volver a la configuración anterior</translation>
+    </message>
+    <message>
+        <source>Go back to the old configuration, and start Mattermost on {nodes} with it</source>
+        <translation>Volver a la configuración anterior e iniciar Mattermost en {nodes}</translation>
+    </message>
+    <message>
+        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
+        <translation>Vuelva a activar la configuración anterior. Esto deshace también cualquier otro cambio de ajustes hecho desde entonces.</translation>
+    </message>
+    <message>
+        <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
+        <translation>Anote qué configuración está activa. Mientras no haya ningún servidor en marcha, solo se puede volver atrás desde la base de datos.</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost.</source>
+        <translation>Reinicie Mattermost.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Restaure los valores anteriores. Están en config-before.txt. Los ajustes que solo se leen al arrancar requieren, además, reiniciar cada servidor que haya arrancado desde entonces.</translation>
+    </message>
+    <message>
+        <source>A rollback needs the old values.</source>
+        <translation>Para revertir hacen falta los valores anteriores.</translation>
     </message>
 </context>
 <context>

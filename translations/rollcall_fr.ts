@@ -18780,10 +18780,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Les logs des serveurs sont-ils revenus au niveau {logLevel}&#xa0;?</translation>
     </message>
     <message>
-        <source>Restart Mattermost. Users are cut off meanwhile.</source>
-        <translation>Redémarrez Mattermost. Les utilisateurs sont déconnectés pendant ce temps.</translation>
-    </message>
-    <message>
         <source>Set the old values again. They are in config-before.txt.</source>
         <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt.</translation>
     </message>
@@ -18796,12 +18792,32 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Les utilisateurs sont déjà servis par {serving}. N’exécutez la commande que si un démarrage a échoué ou a été interrompu.</translation>
     </message>
     <message>
-        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
-        <translation>mmctl risque de ne joindre aucun serveur. Réactivez la configuration antérieure à cette procédure.</translation>
-    </message>
-    <message>
         <source>Go back to the old configuration</source>
         <translation>Revenir à l’ancienne configuration</translation>
+    </message>
+    <message>
+        <source>Go back to the old configuration, and start Mattermost on {nodes} with it</source>
+        <translation>Revenir à l’ancienne configuration et démarrer Mattermost sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
+        <translation>Réactivez la configuration précédente. Cela annule aussi toute autre modification des paramètres faite depuis.</translation>
+    </message>
+    <message>
+        <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
+        <translation>Notez quelle configuration est active. Tant qu’aucun serveur ne tourne, le retour en arrière passe forcément par la base de données.</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost.</source>
+        <translation>Redémarrez Mattermost.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt. Pour les paramètres lus seulement au démarrage, redémarrez aussi chaque serveur lancé entre-temps.</translation>
+    </message>
+    <message>
+        <source>A rollback needs the old values.</source>
+        <translation>Les anciennes valeurs sont nécessaires pour revenir en arrière.</translation>
     </message>
 </context>
 <context>

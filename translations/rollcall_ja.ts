@@ -18558,10 +18558,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>サーバーのログレベルは{logLevel}に戻りましたか？</translation>
     </message>
     <message>
-        <source>Restart Mattermost. Users are cut off meanwhile.</source>
-        <translation>Mattermostを再起動します。その間、ユーザーの接続は切断されます。</translation>
-    </message>
-    <message>
         <source>Set the old values again. They are in config-before.txt.</source>
         <translation>config-before.txtにある元の値に戻します。</translation>
     </message>
@@ -18574,12 +18570,32 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>すでに{serving}がユーザーに応答しています。このコマンドは、起動が失敗または中断した場合にのみ実行してください。</translation>
     </message>
     <message>
-        <source>mmctl may not reach a server now. Make the configuration from before this procedure the active one.</source>
-        <translation>現在、mmctlはサーバーに接続できない可能性があります。この手順を始める前の設定を有効に戻します。</translation>
-    </message>
-    <message>
         <source>Go back to the old configuration</source>
         <translation>元の設定に戻す</translation>
+    </message>
+    <message>
+        <source>Go back to the old configuration, and start Mattermost on {nodes} with it</source>
+        <translation>元の設定に戻し、{nodes}のMattermostを起動する</translation>
+    </message>
+    <message>
+        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
+        <translation>以前の設定を有効に戻します。それ以降に行った他の設定変更も取り消されます。</translation>
+    </message>
+    <message>
+        <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
+        <translation>有効な設定を記録します。サーバーが停止している間は、データベースからしか元に戻せません。</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost.</source>
+        <translation>Mattermostを再起動します。</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>config-before.txtにある元の値に戻します。起動時にのみ読み込まれる設定項目では、変更後に起動した各サーバーの再起動も必要です。</translation>
+    </message>
+    <message>
+        <source>A rollback needs the old values.</source>
+        <translation>ロールバックには元の値が必要です。</translation>
     </message>
 </context>
 <context>

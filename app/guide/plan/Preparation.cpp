@@ -83,9 +83,10 @@ void addSiteValues(ProcedureRequest &stage, const ClusterState &state, const Clu
     if (facts.value(u"ClusterSettings.ReadOnlyConfig"_s) == u"false" ||
         facts.value(u"ClusterSettings.Enable"_s) == u"false")
         stage.values.insert(u"readOnly"_s, u"no"_s);
-    static const QRegularExpression Word(u"\\A[A-Za-z]+\\z"_s);
+    // DEBUG is what an abandoned capture leaves, and no level to go back to.
+    static const QRegularExpression Quiet(u"\\A(?i:info|warn|error|fatal|panic)\\z"_s);
     if (const QString level = facts.value(u"LogSettings.FileLevel"_s);
-        stage.kind().change == ProcedureKind::Change::Logging && level.contains(Word))
+        stage.kind().change == ProcedureKind::Change::Logging && level.contains(Quiet))
         stage.values.insert(u"logLevel"_s, level);
     if (file.proxy.kind.isEmpty() && proxyKindOf(state) != u"nginx")
         stage.values.insert(u"seenProxy"_s, proxyKindOf(state));

@@ -14,7 +14,7 @@ enum class PlanTrait {
     Downloads,
     Migrates,   ///< the first such step applies the migrations
     Starts,     ///< a new version
-    ChangesAll, ///< every node gets the change at once; it is undone first
+    ChangesAll, ///< every node gets the change at once
     ReplacesPods,
     PicksReplica,
     Reboots,

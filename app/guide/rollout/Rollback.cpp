@@ -88,19 +88,13 @@ OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
     return old;
 }
 
-/// The step that was begun but not finished; null if there is none.
-const ProcedureStep *stepInHand(const RolloutState &state)
+/// Whether the step's way back has to come before the others: until then, a node that starts or rejoins still has the
+/// change. Where all nodes stop, none could be asked to undo it.
+bool isUndoneFirst(const ProcedureStep &step, const ProcedurePlan &plan)
 {
-    const bool isBegun = state.step < state.times.size() && state.times[state.step].begunAt.isValid();
-    return isBegun ? &state.plan->steps[state.step] : nullptr;
-}
-
-/// A stop that has just been run may not have been seen yet, so the journal counts too.
-bool mayBeDown(const RolloutState &state, const ClusterState &cluster)
-{
-    const ProcedureStep *step = stepInHand(state);
-    return (step && step->worked.size() == state.plan->nodes.size()) ||
-           evaluateGate({.kind = GateKind::Stopped, .nodes = state.plan->nodes}, cluster, {}).holds();
+    const auto stopsAll = [&plan](const ProcedureStep &each) { return each.worked.size() == plan.nodes.size(); };
+    return step.traits.has(PlanTrait::RestoresAll) ||
+           (step.traits.has(PlanTrait::ChangesAll) && std::ranges::none_of(plan.steps, stopsAll));
 }
 
 GuideText aboutOldVersion(const char *text, const RolloutState &state, const QStringList &nodes = {})
@@ -115,9 +109,11 @@ std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state)
 {
     std::vector<const ProcedureStep *> undo;
     const ProcedureStep *restore = nullptr;
-    bool isChangedForAll = false; // from then on, a start takes up the change
+    // A start that took up a change does not take the stop back.
     const auto settlesLast = [&](const ProcedureStep &step) {
-        return !undo.empty() && step.settles.contains(undo.back()->id) && !(isChangedForAll && !step.worked.isEmpty());
+        const bool takesUpChange = restore && restore->traits.has(PlanTrait::ChangesAll) && !step.worked.isEmpty();
+        return !undo.empty() && step.settles.contains(undo.back()->id) && undo.back()->covers.isEmpty() &&
+               !takesUpChange;
     };
     // Each way back leads to where its step began. So all of them are safe in the reverse order, and only there.
     for (std::size_t i = 0; i < state.plan->steps.size(); ++i) {
@@ -126,15 +122,14 @@ std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state)
             continue;
         std::erase_if(undo, [&step](const ProcedureStep *each) { return step.covers.contains(each->id); });
         // Started directly after it was stopped, a server is where it was; half started, one start brings it there.
-        if (step.traits.has(PlanTrait::RestoresAll) || step.traits.has(PlanTrait::ChangesAll))
+        if (isUndoneFirst(step, *state.plan))
             restore = &step;
         else if (!settlesLast(step) && !step.back.text.isEmpty())
             undo.push_back(&step);
-        isChangedForAll |= step.traits.has(PlanTrait::ChangesAll);
         while (state.times[i].doneAt.isValid() && settlesLast(step))
             undo.pop_back();
     }
-    if (restore) // it comes first: until then, a node that starts or rejoins still has the change
+    if (restore)
         undo.push_back(restore);
     std::reverse(undo.begin(), undo.end());
     return undo;
@@ -181,13 +176,9 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
         if (!lossesIn(state, cluster).empty())
             request.values.insert(u"hasLosses"_s, u"yes"_s);
-        if (plan.step(PlanTrait::ChangesAll))
-            request.values.insert(u"begunMs"_s, QString::number(state.startedAt.toMSecsSinceEpoch()));
+        if (state.step < state.times.size() && state.times[state.step].begunAt.isValid())
+            request.values.insert(UnfinishedKey, plan.steps[state.step].id);
     }
-    if (request.values.contains(u"begunMs"_s) && mayBeDown(state, cluster))
-        request.values.insert(u"isDown"_s, u"yes"_s);
-    if (const ProcedureStep *step = stepInHand(state); step && !plan.isRollback())
-        request.values.insert(UnfinishedKey, step->id);
     if (request.undo.isEmpty())
         return Error{u"rollback.nothing"_s, u"there is nothing to roll back"_s};
     for (const TargetStatePtr &target : cluster.targets) {

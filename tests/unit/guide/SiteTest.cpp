@@ -174,6 +174,10 @@ TEST(Site, ACaptureGoesBackToTheLevelThatWasSet)
     site.request.choices = {.procedure = u"capture"_s};
     site.plan();
     EXPECT_THAT(site.commands(), testing::AllOf(HasSubstr("ERROR"), Not(HasSubstr("INFO"))));
+    config.values.insert(u"LogSettings.FileLevel"_s, u"DEBUG"_s);
+    site.bench.cluster.bench.answer(1, u"config"_s, {config});
+    site.plan();
+    EXPECT_THAT(site.commands(), HasSubstr("INFO"));
 }
 
 TEST(OnlyWhatApplies, NoStepAsksForTasksIfThereAreNone)
