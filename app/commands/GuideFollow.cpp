@@ -178,16 +178,17 @@ void GuideFollow::rollBack()
         m_session->observe();
 }
 
-/// The first sweep ends with the pings. But a journal notes the migrations and the metrics before the change.
-bool GuideFollow::awaitsMigrations()
+/// The first sweep ends with the pings. But a journal notes migrations, metrics and hashes before the change.
+bool GuideFollow::awaitsBaseline()
 {
+    static const QStringList noted{u"schema.version"_s, u"metrics"_s, u"cluster.status"_s};
     const ClusterStatePtr state = m_watch.state();
     m_sweptAt = m_sweptAt.value_or(state->at);
     return std::ranges::any_of(state->targets, [&](const TargetStatePtr &target) {
         const auto isAwaited = [&](const QString &probe) {
             return m_watch.hasProbe(target->id, probe) && !target->facts.outcomes.contains(probe);
         };
-        return target->facts.reachability.isLive() && (isAwaited(u"schema.version"_s) || isAwaited(u"metrics"_s)) &&
+        return target->facts.reachability.isLive() && std::ranges::any_of(noted, isAwaited) &&
                state->at - *m_sweptAt < 2 * target->settings.timeout;
     });
 }
@@ -196,7 +197,7 @@ void GuideFollow::look()
 {
     m_plans.look(m_watch.state()->file);
     if (m_isFinished || m_awaitsRecorder || m_watch.state()->isFirstSweep ||
-        (!m_session && (awaitsMigrations() || !begin())))
+        (!m_session && (awaitsBaseline() || !begin())))
         return;
     m_session->observe();
     follow();

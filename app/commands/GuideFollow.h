@@ -63,7 +63,7 @@ Q_SIGNALS:
 private:
     void look();
     bool begin();
-    bool awaitsMigrations();
+    bool awaitsBaseline();
     void rollBack();
     void answerYes();
     void offerRun();

@@ -213,13 +213,16 @@ NodeResult configurationChanged(const Judging &judging, const TargetState &node)
     const Known<ConfigFact> *config = judging.fresh(node, node.facts.config);
     const bool hasDigests = before && !before->configDigest.isEmpty();
     const bool hasHashes = list && node.configHash && before && !before->configHash.isEmpty();
+    // Without a digest from before, only a hash can tell. Waiting brings none from before, nor one from a node alone.
+    const bool isHopeless = !hasDigests && (!before || before->configHash.isEmpty() ||
+                                            (listsNobody(list) && judging.livePeers(node).empty()));
     if (!hasHashes && !(hasDigests && config))
         return {Verdict::Unknown,
                 QT_TRANSLATE_N_NOOP("Wording", "The configuration of {nodes} cannot be compared with the one before."),
                 "The configurations of {nodes} cannot be compared with those before.",
                 {},
                 {},
-                (!hasDigests && listsNobody(list) && judging.livePeers(node).empty()) || isPatienceOver(judging, node)};
+                isHopeless || isPatienceOver(judging, node)};
     const TimePoint at = hasHashes ? list->at : config->at;
     if (hasHashes && *node.configHash == before->configHash) {
         for (const TargetState *peer : judging.livePeers(node)) {

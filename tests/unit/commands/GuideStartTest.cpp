@@ -14,13 +14,14 @@ class GuideStart : public WatchTest
 {
 protected:
     /// How long the guide waits until it opens its journal. There is none, so it then ends.
-    Milliseconds waitWith(const FakeHttp::Reply &migrations, bool hasToken = true)
+    Milliseconds waitWith(const FakeHttp::Reply &reply, bool hasToken = true,
+                          const QString &path = u"system/schema/version"_s)
     {
         ClusterFile file = makeFile();
         if (hasToken)
             file.token = SecretReference{SecretReference::Kind::Environment, u"TOKEN"_s};
         m_environment.secrets[u"TOKEN"_s] = "abcdefghijklmnopqrstuvwxyz";
-        m_replies[u"/api/v4/system/schema/version"_s] = migrations;
+        m_replies[u"/api/v4/"_s + path] = reply;
         const QTemporaryDir folder;
         GuideFollow::Options options{.readsAnswers = false};
         options.session.journal = folder.filePath(u"none.journal"_s);
@@ -48,6 +49,13 @@ TEST_F(GuideStart, WaitsForMigrationsThatComeAfterThePings)
     const Milliseconds waited = waitWith(late);
     EXPECT_GE(waited, 3s);
     EXPECT_LT(waited, 5s);
+}
+
+TEST_F(GuideStart, WaitsForTheHashesOfTheConfiguration)
+{
+    FakeHttp::Reply late = FakeHttp::answer(200, "[]");
+    late.after = 3s;
+    EXPECT_GE(waitWith(late, true, u"cluster/status"_s), 3s);
 }
 
 TEST_F(GuideStart, GoesOnIfTheyNeverCome)

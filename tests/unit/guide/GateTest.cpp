@@ -205,6 +205,7 @@ TEST_F(GateTest, ConfigurationChangedComparesWithBefore)
     EXPECT_EQ(verdict(GateKind::ConfigurationChanged), Holds);
     m_before.clear();
     EXPECT_EQ(verdict(GateKind::ConfigurationChanged), Unknown);
+    EXPECT_TRUE(judge(gate(GateKind::ConfigurationChanged, {u"app2"_s})).isForPerson) << "waiting cannot help";
 }
 
 TEST_F(GateTest, ANodeThatHadTheNewConfigurationNeedNotChange)
