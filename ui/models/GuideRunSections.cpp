@@ -157,7 +157,7 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
             next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
     }
     for (const GateStatus &each : rollout.gates()) {
-        if (!each.passes() && (each.isEntry || state.phase != RolloutPhase::Entering))
+        if (rollout.awaits(each))
             others.push_back({u"override"_s, each.gate.id,
                               GuideRuns::tr("Override “%1”…").arg(Wording::plain(guide_words::gate(each.gate), 60))});
     }

@@ -70,6 +70,8 @@ public:
     /// step.
     /// Then those of earlier steps that no longer hold: nothing goes on until they do.
     const std::vector<GateStatus> &gates() const { return m_gates; }
+    /// Whether that gate keeps the step from going on. Until a step has begun, its exit gates are not judged.
+    bool awaits(const GateStatus &status) const;
     /// Why nothing goes on: the journal cannot be written. Empty: nothing is wrong. Tried again at each observe().
     const QString &trouble() const { return m_trouble; }
 

@@ -163,6 +163,11 @@ Result<void> Rollout::recordRun(CommandRun run)
     return record(event);
 }
 
+bool Rollout::awaits(const GateStatus &status) const
+{
+    return !status.passes() && (status.isEntry || m_state.phase != Phase::Entering);
+}
+
 std::vector<GateStatus> Rollout::unsafeGates() const
 {
     std::vector<GateStatus> unsafe;
@@ -185,7 +190,7 @@ const GateStatus *Rollout::question() const
     for (const GateStatus &each : m_gates) {
         const bool isPersons =
             each.gate.kind == GateKind::Confirmed || each.gate.kind == GateKind::Proved || each.result.isForPerson;
-        if (isPersons && !each.passes() && (each.isEntry || m_state.phase != Phase::Entering))
+        if (isPersons && awaits(each))
             return &each;
     }
     return nullptr;
@@ -221,7 +226,7 @@ std::vector<WantedAnswer> Rollout::wanted() const
         return wanted;
     const std::map<QString, TimePoint> stopped = stoppedNodes();
     for (const GateStatus &each : m_gates) {
-        if (each.passes() || (!each.isEntry && m_state.phase == Phase::Entering))
+        if (!awaits(each))
             continue;
         for (const WantedAnswer &answer :
              wantedFor(each.gate, *m_cluster, contextOf(each.gate, each.isEntry, stopped))) {

@@ -344,7 +344,8 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
 {
     const RolloutState &state = rollout.state();
     const ProcedureStep *step = state.current();
-    const auto awaited = std::ranges::find_if_not(rollout.gates(), &GateStatus::passes);
+    const auto awaited =
+        std::ranges::find_if(rollout.gates(), [&rollout](const GateStatus &each) { return rollout.awaits(each); });
     if (!step || state.isPaused || !step->request.isEmpty() || awaited == rollout.gates().end() ||
         &*awaited == rollout.question() || awaited->gate.kind == GateKind::BackgroundMigrations ||
         !soak::holdOf(state).isEmpty() || (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))

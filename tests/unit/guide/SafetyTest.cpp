@@ -197,6 +197,31 @@ TEST(Safety, CountersGetTheirTimeAfterCommandsThatRanLate)
     EXPECT_EQ(bench.rollout->state().current()->id, u"app1.stop"_s) << "on a silent site the commands are enough";
 }
 
+TEST(Safety, AStallBeforeAStepBeginsNamesWhatItWaitsFor)
+{
+    RolloutBench bench;
+    bench.start(bench.plan(u"config-change"_s, u"restart"_s));
+    const std::vector<ProcedureStep> &steps = bench.rollout->state().plan->steps;
+    ASSERT_TRUE(bench.reach(steps[steps.size() - 2].id));
+    std::optional<StepAdvice> stall;
+    for (int i = 0; i < 40 && !stall; ++i) {
+        auto state = std::make_shared<ClusterState>(*bench.cluster.sweep());
+        for (TargetStatePtr &target : state->targets) {
+            auto withoutList = std::make_shared<TargetState>(*target);
+            withoutList->listed = withoutList->held = std::nullopt;
+            withoutList->facts.reachability.answersSince = state->at; // or the question would go to the person
+            target = withoutList;
+        }
+        bench.show(state);
+        bench.act();
+        stall = stallOf(*bench.rollout, bench.cluster.clock.utc());
+    }
+    ASSERT_TRUE(stall);
+    EXPECT_EQ(bench.rollout->state().current(), &steps.back());
+    EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Entering);
+    EXPECT_THAT(stall->details.at(1).english().toStdString(), testing::HasSubstr("has not reported its member list"));
+}
+
 TEST(Safety, OnlyTheFirstNodeMayBeMigrating)
 {
     RolloutBench bench;
