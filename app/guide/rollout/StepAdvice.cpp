@@ -54,6 +54,7 @@ Milliseconds timeTaken(const RolloutState::StepTimes &times, const QDateTime &ut
 
 const char *likelyReason(const GateStatus &awaited, bool isFirstStart)
 {
+    const bool isSeenWrong = awaited.result.verdict == GateResult::Verdict::NotYet;
     switch (awaited.gate.kind) {
     case GateKind::Restarted:
         if (isFirstStart)
@@ -71,9 +72,13 @@ const char *likelyReason(const GateStatus &awaited, bool isFirstStart)
             "The service runs from other files than those that were replaced. Check install.path in the cluster file.");
     case GateKind::SameConfiguration:
     case GateKind::ConfigurationChanged:
+        if (!isSeenWrong)
+            break;
         return QT_TRANSLATE_NOOP("Wording", "Compare the nodes' settings. A variable in the service's environment "
                                             "overrides the file; after changing one, restart the node.");
     case GateKind::InCluster:
+        if (!isSeenWrong)
+            break;
         return QT_TRANSLATE_NOOP("Wording", "The nodes probably cannot reach each other's gossip port. Check the "
                                             "firewall, and the cluster name on each node.");
     case GateKind::OutOfProxy:
@@ -86,8 +91,9 @@ const char *likelyReason(const GateStatus &awaited, bool isFirstStart)
         return QT_TRANSLATE_NOOP("Wording", "Sticky clients, a second proxy or an integration still reach the node. "
                                             "Find them, or override this if they may be cut off.");
     default:
-        return QT_TRANSLATE_NOOP("Wording", "Read the node's log and its findings, then fix the cause or roll back.");
+        break;
     }
+    return QT_TRANSLATE_NOOP("Wording", "Read the node's log and its findings, then fix the cause or roll back.");
 }
 
 bool affectsUsers(const ProcedureStep &step)

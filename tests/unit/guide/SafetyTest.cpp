@@ -220,6 +220,7 @@ TEST(Safety, AStallBeforeAStepBeginsNamesWhatItWaitsFor)
     EXPECT_EQ(bench.rollout->state().current(), &steps.back());
     EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Entering);
     EXPECT_THAT(stall->details.at(1).english().toStdString(), testing::HasSubstr("has not reported its member list"));
+    EXPECT_FALSE(stall->details.back().english().contains(u"gossip")) << "nothing showed that as the cause";
 }
 
 TEST(Safety, OnlyTheFirstNodeMayBeMigrating)
