@@ -36,6 +36,8 @@ bool endsWithJson(QByteArrayView text, std::string_view ending)
 std::string_view fromController(std::string_view line)
 {
     constexpr std::string_view Key = R"("controller)";
+    if (line.empty()) // it may be null, which memmem() does not allow
+        return {};
     const auto *key = static_cast<const char *>(::memmem(line.data(), line.size(), Key.data(), Key.size()));
     const std::string_view rest = key ? line.substr(std::size_t(key - line.data()) + Key.size()) : "";
     return rest.substr(std::min(rest.find_first_not_of(R"(\": )"), rest.size()));
