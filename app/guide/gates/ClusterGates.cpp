@@ -23,6 +23,8 @@ namespace {
 /// this version does not know the question.
 bool isPatienceOver(const Judging &judging, const TargetState &node)
 {
+    if (!node.facts.reachability.isLive()) // a person cannot see more of a server that is down
+        return false;
     if (!node.settings.token && !node.settings.login)
         return true;
     constexpr Milliseconds Patience = 3min;
@@ -222,7 +224,7 @@ NodeResult configurationChanged(const Judging &judging, const TargetState &node)
                 "The configurations of {nodes} cannot be compared with those before.",
                 {},
                 {},
-                isHopeless || isPatienceOver(judging, node)};
+                (isHopeless && node.facts.reachability.isLive()) || isPatienceOver(judging, node)};
     const TimePoint at = hasHashes ? list->at : config->at;
     if (hasHashes && *node.configHash == before->configHash) {
         for (const TargetState *peer : judging.livePeers(node)) {
@@ -289,8 +291,7 @@ GateResult sameConfiguration(const Judging &judging)
     }
     if (untold)
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "{node} has not reported its configuration yet."),
-                      {{u"node"_s, nameOf(*untold)}}, {},
-                      untold->facts.reachability.isLive() && isPatienceOver(judging, *untold));
+                      {{u"node"_s, nameOf(*untold)}}, {}, isPatienceOver(judging, *untold));
     if (versions.empty())
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "None of the nodes answers."));
     return result(

@@ -234,6 +234,7 @@ TEST(Safety, OnlyTheFirstNodeMayBeMigrating)
             bench.look();
         const StepAdvice stall = stallOf(*bench.rollout, bench.cluster.clock.utc()).value_or(StepAdvice());
         ASSERT_EQ(stall.details.size(), 3U);
+        EXPECT_EQ(bench.rollout->question(), nullptr) << "nobody can confirm anything of a server that is down";
         EXPECT_EQ(stall.details.back().english().contains(u"migrat"), node == u"app1");
         EXPECT_EQ(bench.rollout->state().current()->why.english().contains(u"no failure"), node == u"app1");
         EXPECT_EQ(stall.details.front().english().contains(u"app1 took"), node == u"app2");
