@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuidePrinter.h"
+#include "guide/rollout/Rollback.h"
 
 #include "guide/rollout/RunProofs.h"
 #include "unit/guide/RolloutBench.h"
@@ -41,6 +42,23 @@ TEST(GuidePrinter, AnInterruptionSaysWhatIsLeftBehindAndHowToGoOn)
                 testing::AllOf(HasSubstr("app1 is drained"), HasSubstr("app1 is stopped"),
                                HasSubstr("to go on: rollcall guide a.json --resume " + bench.path.toStdString()),
                                HasSubstr("to roll back: rollcall guide a.json rollback " + bench.path.toStdString())));
+}
+
+TEST(GuidePrinter, AnInterruptedRollbackGoesOnAsARollback)
+{
+    RolloutBench bench;
+    bench.start(bench.plan(u"restart"_s));
+    ASSERT_TRUE(bench.reach(u"app1.start-again"_s));
+    bench.path += u".back"_s;
+    bench.start(planRollback(bench.rollout->state(), *bench.cluster.last).value());
+    QTemporaryFile printed;
+    ASSERT_TRUE(printed.open());
+    Output out(printed.handle());
+    GuidePrinter({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, u"guide"_s, [] {
+    }).interrupted();
+    printed.seek(0);
+    EXPECT_THAT(printed.readAll().toStdString(),
+                testing::EndsWith("to go on: guide rollback " + bench.path.toStdString() + '\n'));
 }
 
 TEST(GuidePrinter, OneServerIsNotDrainedAndAFailedCommandComesBeforeAnyQuestion)
