@@ -356,7 +356,7 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
                (effect.targets.size() == 1 || !node.isString() ||
                 overlap(effect.targets, targetsNamed(m_file, {node})));
     // A proxy gives up on nodes that keep users waiting.
-    if (effect.code == Code::ProxyError && keepsUsersWaiting(cause))
+    if ((effect.code == Code::ProxyError || effect.code == Code::ProxyWebsocketRefused) && keepsUsersWaiting(cause))
         return isOfSilentNode(effect.evidence[u"status"].toInt(504)) && beganInTime(m_file, effect, cause);
     if (cause.code == Code::ProxyError && keepsUsersWaiting(effect))
         return false;

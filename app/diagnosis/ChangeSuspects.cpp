@@ -183,6 +183,8 @@ QJsonObject ChangeSuspects::blame(const ClusterState &state, const Problem &prob
         return {};
     Suspect &best = *fitting.rbegin()->second;
     best.wasBlamed = true;
+    for (Suspect &each : m_suspects)
+        each.wasSuspected = each.wasSuspected || each.at == best.at;
     QJsonObject change = best.change;
     change.insert(u"at", timeOf(best));
     QStringList others;

@@ -25,7 +25,7 @@ private:
         qint64 lastAt = 0;     ///< when the last node got it, or restarted with it
         qint64 replacedAt = 0; ///< by the next change of its subject
         bool wasBlamed = false;
-        bool wasSuspected = false; ///< blamed, or named among the others
+        bool wasSuspected = false; ///< blamed, made together with that one, or named among the others
         bool isCure = false;       ///< it undoes one that was suspected
     };
     struct Onset;

@@ -246,16 +246,33 @@ private:
                std::ranges::all_of(rows, [&](std::size_t row) { return m_index[row].plugin == first.plugin; });
     }
 
+    /// What follows the last pause after which none of the earlier messages came back.
+    Period afterLastBreak(Period rows) const
+    {
+        QHash<quint32, std::size_t> lastOf;
+        for (std::size_t i = 0; i < rows.size(); ++i)
+            lastOf[m_index[rows[i]].pattern] = i;
+        std::size_t begin = 0;
+        for (std::size_t i = 1, reach = 0; i < rows.size(); ++i) {
+            reach = std::max(reach, lastOf[m_index[rows[i - 1]].pattern]);
+            if (reach < i && m_index[rows[i]].at - m_index[rows[i - 1]].at > Minute && rows.size() - i >= 2)
+                begin = i;
+        }
+        return rows.subspan(begin);
+    }
+
     /// A part may fail for another reason than it did at first. For running nodes, the reason of the moment counts.
     Period withPresentReason(Period rows) const
     {
+        if (m_known.readAt == 0)
+            return rows;
+        rows = afterLastBreak(rows);
         const LogEntry &first = m_index[rows.front()], &last = m_index[rows.back()];
         const qint64 silence = std::max<qint64>(30'000, 10 * (last.at - first.at) / std::ssize(rows));
         const auto end = std::find_if(rows.rbegin(), rows.rend(), [&](std::size_t row) {
                              return m_index[row].pattern == first.pattern;
                          }).base();
-        return m_known.readAt != 0 && end - rows.begin() >= 3 && rows.end() - end >= 3 &&
-                       last.at - m_index[end[-1]].at > silence
+        return end - rows.begin() >= 3 && rows.end() - end >= 3 && last.at - m_index[end[-1]].at > silence
                    ? withPresentReason(Period(end, rows.end()))
                    : rows;
     }

@@ -5,7 +5,6 @@
 #include "cluster/RuleSettings.h"
 #include "diagnosis/Diagnosis.h"
 #include "health/Healthy.h"
-#include "health/activities/AccessRound.h"
 #include "health/activities/Doubts.h"
 #include "health/state/Balancer.h"
 #include "probe/Session.h"
@@ -105,12 +104,7 @@ void FollowUpProbes::observe(const Observation &observation, const Answer &answe
             m_scheduler.setRest(spec, Scheduler::Rest::None);
     }
     const bool wasAway = before != Reachability::Kind::Answers && before != Reachability::Kind::Unknown;
-    // A proxy that reached no node was as good as away.
-    const bool isProxyBack =
-        target.settings.isProxy && answer.spec->isPrimary && !m_options.isOneRound &&
-        std::exchange(m_isProxyErring, !observation.outcome.isFromNode && isOfSilentNode(observation.outcome.status)) &&
-        observation.outcome.answered();
-    if ((wasAway && after == Reachability::Kind::Answers) || isProxyBack)
+    if (wasAway && after == Reachability::Kind::Answers)
         askAgainAfterReturn(target);
     const bool hasJustStopped =
         before == Reachability::Kind::Answers && after != before && observation.outcome.failure == NetFailure::Refused;

@@ -54,7 +54,6 @@ private:
     Scheduler &m_scheduler;
     std::vector<std::size_t> m_concerned;
     DoubtLooks m_looks;
-    bool m_isProxyErring = false;
     bool m_hasRefusedPassword = false; ///< of a probe; the canary keeps its own
 };
 

@@ -29,11 +29,12 @@ void FailureSpan::add(const Finding &finding, const ActivityReadings *readings, 
 
 bool FailureSpan::outlasts(qint64 first, qint64 last, qint64 count, qint64 readAt) const
 {
+    if (last < workedAt)
+        return true;
     // One burst has no rhythm. It may come from a start, and hold until the next.
     if (count < 3 || last - first < 10'000)
         return false;
-    const qint64 silence = std::max<qint64>(10'000, 5 * (last - first) / count);
-    return last < workedAt || std::min(readAt, failedAt) - last > silence;
+    return std::min(readAt, failedAt) - last > std::max<qint64>(10'000, 5 * (last - first) / count);
 }
 
 } // namespace rollcall

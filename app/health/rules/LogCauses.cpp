@@ -63,8 +63,11 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
     if (said.type && said.type->isBackground && !said.type->isEach)
         return false;
     if (said.type && code == Code::LogRepeatedError &&
-        (finding.code == Code::ErrorsHigh || finding.code == Code::ErrorsAbovePeers || isFailedRequest(finding)))
+        (finding.code == Code::ErrorsHigh || finding.code == Code::ErrorsAbovePeers))
         return true;
+    if (said.type && code == Code::LogRepeatedError && isFailedRequest(finding))
+        return said.type->isEach || said.type->probes.contains(u"*") ||
+               said.type->probes.contains(finding.evidence[u"probe"].toString(u"file"_s));
     return isNewError || code == Code::LogDatabaseTimeout || logged.value("severity"_L1) == "critical"_L1 ||
            ((finding.code == Code::ErrorsAbovePeers || finding.code == Code::ErrorsHigh) &&
             logged.contains("status"_L1));

@@ -32,7 +32,7 @@ void fillLogStatus(TargetFacts &facts)
             std::clamp(facts.inspected.value(u"logs")[u"status"].toInt(), 0, int(LogFact::Status::Failed)));
 }
 
-/// Recordings of 0.6 have the counted errors of a problem's logs as a topic of their own.
+/// Older recordings have the counted errors of a problem's logs as a topic of their own.
 InspectionFact converted(const InspectionFact &fact, const TargetFacts &facts)
 {
     if (fact.topic != u"errors")
