@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/FindingViewer.h"
+#include "ui/models/BundleTables.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/CodeBlock.h"
@@ -44,7 +45,8 @@ void FindingViewer::setProblem(const FileProblem &problem)
             delete item->widget();
         delete item;
     }
-    addText(Label::Role::Title, story.sentence);
+    if (story.sentence.size() > BundleFindingsModel::LongestRow) // otherwise the selected row has it
+        addText(Label::Role::Title, story.sentence);
     addText(Label::Role::Caption, kind);
     for (const QString &detail : problem.details())
         addText(Label::Role::Body, detail);

@@ -141,7 +141,7 @@ void BundleFindingsModel::setProblems(std::vector<FileProblem> problems)
         Row row;
         row.key = QString::number(rows.size()) + problem.cause().name();
         row.severity = static_cast<int>(problem.severity);
-        row.cells = {Wording::plain(problem.story.sentence, 140),
+        row.cells = {Wording::plain(problem.story.sentence, LongestRow),
                      dottedLine({placeOf(problem.cause().nodes.join(u", "_s)), words::moment(problem.since)})};
         rows.push_back(std::move(row));
     }

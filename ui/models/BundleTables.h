@@ -48,6 +48,8 @@ class BundleFindingsModel final : public BundleListModel
     Q_OBJECT
 
 public:
+    static constexpr qsizetype LongestRow = 140;
+
     BundleFindingsModel() : BundleListModel(tr("What the files show")) {}
 
     void setProblems(std::vector<FileProblem> problems);

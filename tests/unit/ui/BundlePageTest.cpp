@@ -78,7 +78,10 @@ TEST_F(BundlePageTest, CollectsShowsAndOnlyThenSaves)
     EXPECT_EQ(files->index(0, 0).data(Qt::AccessibleDescriptionRole).toString(),
               u"Not available: connection refused"_s);
     EXPECT_EQ(files->index(2, 0).data(Qt::AccessibleDescriptionRole).toString(), u"61.0 kB · 14 hidden"_s);
-    EXPECT_TRUE(speech::textIn(*find<QScrollArea>("bundleDetails").widget()).contains(u"app3 is down"_s));
+    EXPECT_TRUE(find<QListView>("bundleFindings").currentIndex().data().toString().contains(u"app3 is down"_s));
+    const QString details = speech::textIn(*find<QScrollArea>("bundleDetails").widget());
+    EXPECT_TRUE(details.contains(u"node.unreachable"_s));
+    EXPECT_FALSE(details.contains(u"app3 is down"_s)) << "it stands beside them";
 
     const QString path = scratch.filePath(u"x.zip"_s);
     prompts.filesToSave = {path};
