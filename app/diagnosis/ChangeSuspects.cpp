@@ -165,11 +165,11 @@ QJsonObject ChangeSuspects::blame(const ClusterState &state, const Problem &prob
     std::optional<ChangeReach> reach;
     std::multimap<ChangeReach::Fit, Suspect *> fitting;
     for (Suspect &each : m_suspects) {
-        const bool isRefuted =
-            each.replacedAt > 0 &&
-            (onset.failedAt > each.replacedAt + 4 * onset.round || onset.began > each.replacedAt + onset.round) &&
-            !each.change.contains(u"restart");
         const bool isKept = each.wasBlamed && before[u"at"] == timeOf(each);
+        // Settings are read now and then, so it was replaced before that was seen.
+        const bool isRefuted = each.replacedAt > 0 && !each.change.contains(u"restart") &&
+                               (onset.failedAt > each.replacedAt + 4 * onset.round ||
+                                onset.began > each.replacedAt + (isKept ? onset.round : -onset.round));
         const auto isTimely = [&](ChangeReach::Fit fit) { return isKept || onset.follows(each, fit); };
         if (each.isCure || isRefuted || (!isTimely(ChangeReach::Fit::Named) && !isTimely(ChangeReach::Fit::Narrow)))
             continue;

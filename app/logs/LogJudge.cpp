@@ -255,7 +255,7 @@ private:
         std::size_t begin = 0;
         for (std::size_t i = 1, reach = 0; i < rows.size(); ++i) {
             reach = std::max(reach, lastOf[m_index[rows[i - 1]].pattern]);
-            if (reach < i && m_index[rows[i]].at - m_index[rows[i - 1]].at > Minute && rows.size() - i >= 2)
+            if (reach < i && m_index[rows[i]].at - m_index[rows[i - 1]].at > Minute)
                 begin = i;
         }
         return rows.subspan(begin);

@@ -13,11 +13,11 @@ void FailureSpan::add(const Finding &finding, const ActivityReadings *readings, 
     const qint64 round = file.interval.count() * 3 / 2;
     const auto before = [&](TimePoint at) { return utc.toMSecsSinceEpoch() - (now - at) / Milliseconds(1) - round; };
     failedAt = std::max(failedAt, finding.since.toMSecsSinceEpoch() - round);
-    if (!readings || finding.code != Code::ActivityFailing)
+    if (!readings || (finding.code != Code::ActivityFailing && finding.code != Code::ErrorsHigh))
         return;
     for (const WayReading &each : readings->ways) {
         if (!each.failing.isLikely || each.streak.count() == 0 ||
-            finding.evidence[u"activity"] != each.way->activity->id)
+            (finding.code == Code::ActivityFailing && finding.evidence[u"activity"] != each.way->activity->id))
             continue;
         failedAt = std::max(failedAt, before(each.streak.last));
         if (!finding.evidence[u"most"].toBool() || !each.workedAt || each.streak.count() < 5)

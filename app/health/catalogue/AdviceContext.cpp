@@ -13,6 +13,7 @@
 #include "health/catalogue/PodSteps.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/catalogue/Wso2Steps.h"
+#include "health/parts/PartSubject.h"
 #include "health/parts/PartWording.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
@@ -283,6 +284,8 @@ QString AdviceContext::value(QStringView name) const
         return file.proxy.values.value(u"socket"_s, Operations::ofProxy(file.proxy.kind).values.value(u"socket"_s));
     if (name == u"dbName")
         return file.databaseName();
+    if (name == u"dbPort" && file.database.servers.empty() && !partAddressIn(evidence()).isEmpty())
+        return QString::number(partAddressIn(evidence()).section(u':', -1).toUInt());
     if (name == u"dbPort")
         return QString::number(m_node.isDatabase               ? evidence().value("serverPort"_L1).toInt(portOf(m_node))
                                : file.database.servers.empty() ? DatabaseServer().port

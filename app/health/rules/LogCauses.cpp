@@ -49,6 +49,9 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
     const PartSubject said = PartSubject::of(code, logged);
     if (said.type && !said.type->isOptional && logged.value("over"_L1).toBool())
         return false;
+    if (said.type && !said.type->isEach && isFailedRequest(finding) && !said.type->probes.contains(u"*") &&
+        !said.type->probes.contains(finding.evidence[u"probe"].toString(u"file"_s)))
+        return false;
     if (isOfActivity(finding.code))
         return said.type
                    ? !said.type->isBackground && isSuspectOf(finding, *said.type) && !logged.value("over"_L1).toBool()
@@ -63,11 +66,8 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
     if (said.type && said.type->isBackground && !said.type->isEach)
         return false;
     if (said.type && code == Code::LogRepeatedError &&
-        (finding.code == Code::ErrorsHigh || finding.code == Code::ErrorsAbovePeers))
+        (finding.code == Code::ErrorsHigh || finding.code == Code::ErrorsAbovePeers || isFailedRequest(finding)))
         return true;
-    if (said.type && code == Code::LogRepeatedError && isFailedRequest(finding))
-        return said.type->isEach || said.type->probes.contains(u"*") ||
-               said.type->probes.contains(finding.evidence[u"probe"].toString(u"file"_s));
     return isNewError || code == Code::LogDatabaseTimeout || logged.value("severity"_L1) == "critical"_L1 ||
            ((finding.code == Code::ErrorsAbovePeers || finding.code == Code::ErrorsHigh) &&
             logged.contains("status"_L1));
@@ -180,7 +180,8 @@ bool isLoggedByAll(const RuleInput &input, const PartSubject &part)
 }
 
 /// What ends or hinders a process holds until its next start; any other error only while it recurs.
-bool hasEndedBefore(const FailureSpan &span, const QJsonObject &logged, const TargetFacts &facts)
+bool hasEndedBefore(const RuleInput &input, const FailureSpan &span, const QJsonObject &logged,
+                    const TargetFacts &facts)
 {
     constexpr Codes Lasting{Code::LogStartFailed, Code::LogCrashed,   Code::LogOutOfMemory,  Code::LogEndedSuddenly,
                             Code::LogRestartLoop, Code::LogPortTaken, Code::LogPluginFailed, Code::LogConfigChanged};
@@ -188,9 +189,18 @@ bool hasEndedBefore(const FailureSpan &span, const QJsonObject &logged, const Ta
         return QDateTime::fromString(logged[key].toString(), Qt::ISODateWithMs).toMSecsSinceEpoch();
     };
     const std::optional<Code> code = codeFromName(logged[u"code"].toString());
-    return code && !Lasting.contains(*code) && !isOfGossipLog(*code) && logged[u"role"] != "end"_L1 &&
-           span.outlasts(timeOf(u"first"), timeOf(logged.contains(u"later") ? u"later" : u"last"),
-                         logged[u"count"].toInteger(), facts.logReadAt.toMSecsSinceEpoch());
+    if (!code || Lasting.contains(*code) || isOfGossipLog(*code) || logged[u"role"] == "end"_L1)
+        return false;
+    const qint64 last = timeOf(logged.contains(u"later") ? u"later" : u"last");
+    const qint64 readAt = facts.logReadAt.toMSecsSinceEpoch();
+    // The part has passed the node's own test since, and failures went on without its errors.
+    const PartKind *part = loggedPart(logged).type;
+    const HealthFact *health = part ? current(facts.deepHealth) : nullptr;
+    const auto hasPassed = [part](const Component &each) { return each.ok && part->components.contains(each.name); };
+    return span.outlasts(timeOf(u"first"), last, logged[u"count"].toInteger(), readAt) ||
+           (health && health->isDeep && std::ranges::any_of(health->components, hasPassed) &&
+            input.utc.toMSecsSinceEpoch() - (input.now - facts.deepHealth->at) / Milliseconds(1) > last &&
+            std::min(readAt, span.failedAt) > last + 10'000);
 }
 
 void addLoggedCause(const RuleInput &input, const ActivityReadings *readings, const Findings &all, Finding &finding)
@@ -203,7 +213,7 @@ void addLoggedCause(const RuleInput &input, const ActivityReadings *readings, co
     for (const TargetId id : asked) {
         for (const auto each : candidatesFor(input, all, finding, id)) {
             if (QJsonObject logged = withPortHolder(each.toObject(), *input.target(id).facts);
-                logExplains(logged, finding) && !hasEndedBefore(span, logged, *input.target(id).facts)) {
+                logExplains(logged, finding) && !hasEndedBefore(input, span, logged, *input.target(id).facts)) {
                 logged.remove("line"_L1);
                 // Something answers on the port that the node could not get, and it is not the node.
                 const TargetInput &node = input.target(id);

@@ -17,9 +17,11 @@ struct ProxyReading : testing::Test, AuditScenario
         R"(*7 client intended to send too large body: 2000000 bytes, client: 10.1.1.1, server: , request: "POST /api/v4/files?filename=a HTTP/1.1")";
     QJsonObject seen;
 
-    QString faults(const QByteArray &error, const QByteArray &time = "11:59:30")
+    QString faults(const QByteArray &error, const QByteArray &times = "11:59:30")
     {
-        const QByteArray log = "2026/12/30 12:00:00\n2026/12/30 " + time + " [alert] 1#1: " + error + '\n';
+        QByteArray log = "2026/12/30 12:00:00\n";
+        for (const QByteArray &time : times.split(' '))
+            log += "2026/12/30 " + time + " [alert] 1#1: " + error + '\n';
         // Its clock is three minutes ahead.
         const qint64 now = QDateTime::fromString(u"2026-12-30T11:57:00Z"_s, Qt::ISODate).toMSecsSinceEpoch();
         const std::vector<LogTail> tails = proxyTailsIn(u"proxy"_s, "chat", log, now);
@@ -46,6 +48,19 @@ TEST_F(ProxyReading, OnlyRecentWordsOfNginxItselfCount)
     EXPECT_FALSE(seen.contains(u"lastError"));
     EXPECT_EQ(faults("*1 open() \"/" + workers + "\" failed, client: 10.1.1.1, request: \"GET /\""), QString());
     EXPECT_EQ(seen.value(u"lastError"), u"open() failed"_s);
+}
+
+TEST_F(ProxyReading, OnlyRefusalsOfTheApiThatGoOnMayBeThoseOfUsers)
+{
+    const auto recurs = [this](const QByteArray &path, const QByteArray &times) {
+        faults("*1 access forbidden by rule, client: 10.1.1.1, server: , request: \"GET " + path + " HTTP/1.1\"",
+               times);
+        return seen.value(u"lastErrorRecurs").toBool();
+    };
+    EXPECT_TRUE(recurs("/api/v4/users/me", "11:59:20 11:59:35 11:59:50"));
+    EXPECT_FALSE(recurs("/api/v4/users/me", "11:59:49 11:59:50 11:59:50 11:59:51")) << "a scanner";
+    EXPECT_FALSE(recurs("/.git/config", "11:59:20 11:59:35 11:59:50")) << "a crawler";
+    EXPECT_FALSE(recurs("/api/v4/users/me", "11:58:20 11:58:35 11:58:50")) << "it has ceased";
 }
 
 TEST_F(ProxyReading, ALowLimitCountsOnceItRefusesAnAllowedUploadAndExplainsNoOutage)
