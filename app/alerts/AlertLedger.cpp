@@ -44,6 +44,17 @@ QString lengthOf(const Incident &incident, qint64 seconds)
            (felt > 0 && text(felt) != text(seconds) ? u" Users were affected for %1."_s.arg(text(felt)) : QString());
 }
 
+/// A finding takes two attempts, but users have waited since the first.
+QDateTime firstSignOf(const ClusterState &state, const Finding &finding)
+{
+    QDateTime first = finding.since;
+    for (const TargetId id : finding.targets) {
+        if (const Reachability &way = state.target(id).facts.reachability; way.kind == Reachability::Kind::Down)
+            first = std::min(first, state.utc.addMSecs((way.silentSince - state.at) / Milliseconds(1)));
+    }
+    return first;
+}
+
 } // namespace
 
 AlertLedger::AlertLedger(Severity least, const QJsonObject &stored) : m_least(least), m_step(stored[u"step"].toObject())
@@ -278,6 +289,14 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem *prob
     const bool isUpdate = !before.problem.isEmpty() && !told.isUnverified;
     QJsonObject alert = alertOn(isUpdate ? u"changed"_s : u"opened"_s, json);
     alert[u"cause"] = story.sentence;
+    for (const AbandonedProcedure &each : m_abandoned) {
+        if (problem && each.hasLeft(*state.file, *problem))
+            alert[u"abandoned"] =
+                QJsonObject{{u"title"_s, each.title},
+                            {u"step"_s, each.step},
+                            {u"runBy"_s, each.owner},
+                            {u"since"_s, firstSignOf(state, problem->cause()).toUTC().toString(Qt::ISODateWithMs)}};
+    }
     if (incident.isFlapping && !before.isFlapping)
         alert[u"detail"] = u"It comes and goes. The next message follows when it gets worse, stays or is over."_s;
     m_due.append(alert);

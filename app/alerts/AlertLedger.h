@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/AbandonedProcedure.h"
 #include "alerts/sharing/AlertSilences.h"
 #include "alerts/sharing/OtherSender.h"
 #include "diagnosis/UserImpact.h"
@@ -35,6 +36,9 @@ public:
     /// Leaves to the recorder the alerts that both have opened, so that neither ends what the other holds open.
     void handBack(const OtherSender &recorder);
 
+    /// The alert on a problem names the procedure that has left it behind.
+    void setAbandoned(std::vector<AbandonedProcedure> procedures) { m_abandoned = std::move(procedures); }
+
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
     QJsonArray take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
                     const QJsonObject &step, TimePoint now, const OtherSender &recorder = {});
@@ -67,7 +71,8 @@ private:
     std::list<Told> m_told;
     std::map<QString, TimePoint> m_settledAt;    ///< by the incident's key
     std::map<QString, TimePoint> m_awaitedSince; ///< what the recorder has yet to tell
-    QJsonObject m_step;                          ///< the waiting step that was told
+    std::vector<AbandonedProcedure> m_abandoned;
+    QJsonObject m_step; ///< the waiting step that was told
     QJsonArray m_due;
     bool m_hasChanged = false;
 };

@@ -87,7 +87,7 @@ public:
             return value;
         // Rollcall's own words, and those by which a stored problem is recognised again.
         static const QStringList Own = u"activities activity address cluster code command component databases event "
-                                       u"findings host id kind level nodes plugin probes "
+                                       u"findings host id kind level nodes plugin probes runBy "
                                        "result setting severity sources subject target targets type"_s.split(u' ');
         QJsonObject members = value.toObject();
         if (hasHiddenWord(members.value("command"_L1).toString())) {

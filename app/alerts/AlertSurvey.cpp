@@ -20,6 +20,7 @@ void AlertSurvey::refreshStep(const ClusterFile &file, const QDateTime &now)
         m_stepReadAt = now;
         step = waitingStepOf(file, now);
     }
+    abandoned = AbandonedProcedure::allOn(file, now);
 }
 
 void AlertSurvey::refreshFile(const QString &path)

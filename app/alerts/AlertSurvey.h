@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/AbandonedProcedure.h"
 #include "alerts/AlertFiles.h"
 #include "cluster/ClusterFile.h"
 
@@ -15,6 +16,7 @@ bool hasSameChannels(const ClusterFile &one, const ClusterFile &other);
 struct AlertSurvey
 {
     QJsonObject step; ///< see waitingStepOf()
+    std::vector<AbandonedProcedure> abandoned;
     /// The cluster file as another program has saved it since; null: it has not, or not in a readable state.
     std::shared_ptr<const ClusterFile> edited;
     bool isFileBroken = false;

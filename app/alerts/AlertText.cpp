@@ -112,6 +112,11 @@ AlertText textOfAlert(const QJsonObject &alert)
         add(u"Earlier messages that may not have arrived: "_s, QString::number(dropped));
     if (!isOpen)
         return text;
+    const QJsonValue abandoned = alert["abandoned"_L1];
+    if (abandoned.isObject())
+        add(u"Unfinished procedure: "_s,
+            u"“%1”, run by %2, was last seen at the step “%3”."_s.arg(
+                abandoned[u"title"].toString(), abandoned[u"runBy"].toString(), abandoned[u"step"].toString()));
     add(u"Affects: "_s, activityTitles(problem["activities"_L1].toArray()));
     if (const QString cause = alert["cause"_L1].toString(); cause.size() > story.headline.size() + 1)
         add(u"Cause: "_s, cause);
@@ -122,7 +127,11 @@ AlertText textOfAlert(const QJsonObject &alert)
     if (!story.evidence.empty() && story.evidence.front().result != ProblemCheck::Result::Unknown)
         add(story.evidence.front().result == ProblemCheck::Result::Found ? u"Evidence: "_s : u"Checked: "_s,
             story.evidence.front().text);
-    add(u"Since: "_s, alertTime(problem["since"_L1]).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
+    const auto minuteOf = [](const QJsonValue &time) { return alertTime(time).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s); };
+    const QString since = minuteOf(problem["since"_L1]);
+    add(u"Since: "_s, abandoned.isObject() && minuteOf(abandoned[u"since"]) < since
+                          ? u"%1, as planned until %2"_s.arg(minuteOf(abandoned[u"since"]), since.mid(11))
+                          : since);
     if (!story.advice.empty() && !isLate) {
         const Step &first = story.advice.front();
         add(first.host.isEmpty() ? u"First step: "_s : u"First step, on %1: "_s.arg(plainText(first.host)), first.text);

@@ -142,7 +142,7 @@ void ClusterAlerts::turn()
         if (line->outbox) {
             line->outbox->setPreferred(m_isPreferred);
             line->outbox->turn(m_state, m_incidents, m_plans.silences(), m_survey.step,
-                               m_plans.senderOf(line->outbox->name()));
+                               m_plans.senderOf(line->outbox->name()), m_survey.abandoned);
         } else if (line->access && m_beats) {
             beat(*line);
         }

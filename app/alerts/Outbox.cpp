@@ -68,7 +68,8 @@ void Outbox::load(const QJsonObject &content)
 }
 
 void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-                  const QJsonObject &step, const OtherSender &recorder)
+                  const QJsonObject &step, const OtherSender &recorder,
+                  const std::vector<AbandonedProcedure> &abandoned)
 {
     constexpr std::chrono::seconds LongestWait(10);
     const TimePoint now = m_means.clock.now();
@@ -89,6 +90,7 @@ void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, cons
     if (m_ledger && (!m_mustVisit || isDiskStuck)) {
         if (m_queue.isEmpty()) // or an opening could arrive after the recorder's ending
             m_ledger->handBack(recorder);
+        m_ledger->setAbandoned(abandoned);
         const QJsonArray alerts = m_ledger->take(state, incidents, silences, step, now, recorder);
         for (const QJsonValue alert : alerts) {
             if (isMeantFor(m_access, alert.toObject()))

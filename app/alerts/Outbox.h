@@ -24,7 +24,8 @@ public:
     void setPreferred(bool isPreferred) { m_place.isPreferred = isPreferred; }
     /// Sends at most one message. Call it once a second, which is the pace that chat services allow.
     void turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-              const QJsonObject &step, const OtherSender &recorder = {});
+              const QJsonObject &step, const OtherSender &recorder = {},
+              const std::vector<AbandonedProcedure> &abandoned = {});
     /// The same on every computer that has this channel.
     QString name() const;
     /// Why messages do not arrive or are not safe, whichever process sends them; empty if all is well.

@@ -40,7 +40,8 @@ private:
     Invocation m_invocation;
     Wish m_wish;
     Terminal m_terminal;
-    SystemClock m_clock;
+    SystemClock m_systemClock;
+    Clock &m_clock = m_invocation.clock ? *m_invocation.clock : m_systemClock;
     Agreements m_agreements{Agreements::usualPath()};
     std::shared_ptr<const ClusterFile> m_file;
     SharedPlans m_plans{m_clock, &m_agreements};

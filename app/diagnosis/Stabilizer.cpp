@@ -365,13 +365,7 @@ void Stabilizer::follow(const ClusterState &state)
         Track &track = trackOf(finding, state.at);
         const bool wasTold = track.isTold;
         track.isEffect = causes.cover(finding) || isEchoOfNode(state, finding);
-        // Requests that hung are only counted once their cause is gone.
-        const bool isBacklog =
-            finding.code == Code::ErrorsHigh && !wasTold && track.since == state.at &&
-            std::ranges::any_of(m_tracks, [](const auto &each) {
-                return each.second.isTold && each.second.isOther && each.second.finding.code == Code::DatabaseBlocked;
-            });
-        track.wasEffect = track.wasEffect || track.isEffect || isBacklog;
+        track.wasEffect = track.wasEffect || track.isEffect;
         if (finding.code == Code::ErrorsHigh &&
             (track.isEffect || state.at - track.since <= 7 * state.file->interval / 2))
             track.failedWithCause = countedFailures(state);

@@ -86,7 +86,7 @@ void Evaluator::observe(const Observation &observation)
     if (!id.isValid() || id.index() >= m->targets.size())
         return;
     if (const QString &probe = observation.spec->id; probe.startsWith(OwnRequestPrefix))
-        return m->activities.subtract(id, probe.mid(OwnRequestPrefix.size()), observation.outcome);
+        return m->targets[id.index()].counters.noteOwn(probe.mid(OwnRequestPrefix.size()), observation.outcome);
     m->firstAnswerAt = std::min(m->firstAnswerAt, observation.outcome.at);
     const auto *told = observation.facts.empty() ? nullptr : std::get_if<InspectionFact>(observation.facts.data());
     if (told && told->topic == RecalledTopic)
@@ -110,6 +110,11 @@ void Evaluator::observe(const Observation &observation)
         target.facts.database ? std::optional(databaseCondition(target.facts)) : std::nullopt;
     const FoldResult result =
         target.fold(observation, m->settings[id.index()], FoldSettings{*m->file.rules, m->options.attempts});
+    // Any node may have answered through the proxy, whose own errors (502 to 504) are in no node's counters.
+    if (m->file.isProxy(id) && observation.outcome.status >= 400 && observation.outcome.status <= 501) {
+        for (TargetTracker &each : m->targets)
+            each.counters.noteOwnError();
+    }
     if (condition && condition != databaseCondition(target.facts))
         std::ranges::move(rechecksAfterChange(m->input, id, observation.outcome.at), std::back_inserter(m->rechecks));
     if (result.isNewAddress) {
@@ -130,7 +135,7 @@ void Evaluator::observe(const Observation &observation)
     m->isDirty = m->isDirty || result.isRelevant || isAwaited || isReviewDue;
     for (const Fact &fact : observation.facts) {
         if (const auto *metrics = std::get_if<MetricsFact>(&fact);
-            metrics && m->activities.add(id, *metrics, observation.outcome.at, m->file, m->options.isOneRound))
+            metrics && result.round && m->activities.add(id, *metrics, *result.round, m->file, m->options.isOneRound))
             m->noteRoundOfActivities();
         if (const auto *connection = std::get_if<ProxyConnectionFact>(&fact);
             connection && m->file.isProxy(id) &&

@@ -248,7 +248,7 @@ void Evaluator::Private::noteRoundOfActivities()
             }))
             continue;
         for (const TargetId id : finding.targets)
-            targets[id.index()].requests.clear();
+            targets[id.index()].forgetErrors();
     }
 }
 

@@ -3,7 +3,6 @@
 #include "incidents/HarmBook.h"
 
 #include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartKind.h"
 
@@ -27,6 +26,8 @@ bool mayBeSpoilt(const FailureRun &run, const Problem &problem, const UserImpact
 {
     if (isOfAllNodes(run))
         return entryOf(problem.cause().code).stageOf == StageOf::Process;
+    if (problem.cause().evidence.contains(u"refusal"))
+        return run.refused > 0 && activityNamed(run.subject);
     const Activity *lost = problem.cause().evidence.contains(u"proxyStatus") ? activityOf(problem.cause()) : nullptr;
     const bool isGeneral =
         (lost && lost->isOutage && run.isConfirmed && run.from >= problem.since.toMSecsSinceEpoch() - 120'000) ||
@@ -36,6 +37,26 @@ bool mayBeSpoilt(const FailureRun &run, const Problem &problem, const UserImpact
                return way.activity->id == run.subject &&
                       (!part || way.needs.contains(part->id) || way.needs.contains(part->replaces));
            });
+}
+
+qint64 countOf(const UserOutcome &outcome)
+{
+    return qint64(std::min(outcome.lost(), 1e12));
+}
+
+/// Whether the requests failed while the incident harmed them, or something that all users need.
+bool isDuring(const Incident &incident, const UserOutcome &outcome, qint64 interval)
+{
+    bool hasBegun = false;
+    bool goesOn = false;
+    for (const Harm &each : incident.harms) {
+        if (each.subject.isEmpty() ||
+            (each.subject != outcome.subject && !FailureRun{.subject = each.subject}.isVital()))
+            continue;
+        hasBegun |= each.span.from < outcome.to + interval;
+        goesOn |= each.span.to > outcome.from - interval;
+    }
+    return hasBegun && goesOn && outcome.witness != UserOutcome::Witness::Log;
 }
 
 } // namespace
@@ -51,30 +72,19 @@ void HarmBook::take(const ClusterState &state)
     m_now = state.utc.toMSecsSinceEpoch();
     m_interval = state.file->interval.count();
     m_product = state.file->product;
-    if (m_now - m_strayedAt > 3 * m_interval)
-        m_strays.clear();
-    if (const qint64 failed = m_counter.take(state); failed > 0) {
-        const bool isLogged = state.activities && std::ranges::any_of(state.activities->ways, &WayReading::isLogged);
-        m_strays[{}] += isLogged ? 0 : failed;
-        m_strayedAt = m_now;
-    }
     const bool isOwnWay = isOnlyOwnWayBroken(stableOf(state));
     if (isOwnWay)
         m_runs.retract(UserOutcome::Service);
     for (const UserOutcome &outcome : m_witnesses.take(state)) {
-        const bool isInRun = !(isOwnWay && outcome.subject == UserOutcome::Service) && m_runs.add(outcome, m_interval);
-        if (!isInRun || outcome.witness != UserOutcome::Witness::Metrics ||
-            activityNamed(outcome.subject)->parts.contains(outcome.subject))
+        if (isOwnWay && outcome.subject == UserOutcome::Service)
             continue;
-        // Each node's sum comes at once, its activities only with the whole round.
-        auto rest = qint64(std::min(outcome.failed, 1e12));
-        for (auto &[key, count] : m_strays) {
-            const qint64 taken = std::min(count, rest);
-            count -= taken;
-            rest -= taken;
-            m_doubled[key] += taken;
-        }
+        const qint64 run = m_runs.add(outcome, m_interval);
+        if (!outcome.isOfRequests() || outcome.lost() == 0)
+            continue;
+        m_losses.push_back({outcome, run});
+        m_erredAt = outcome.failed > 0 && outcome.witness != UserOutcome::Witness::Log ? m_now : m_erredAt;
     }
+    std::erase_if(m_losses, [this](const Loss &each) { return m_now - each.outcome.to > 900'000 + 2 * m_interval; });
     m_runs.forgetOld(m_now);
     std::erase_if(m_claims, [this](const auto &each) {
         return !std::ranges::binary_search(m_runs.all(), each.first, {}, &FailureRun::id);
@@ -85,13 +95,15 @@ void HarmBook::rekey(const QString &from, const QString &to)
 {
     for (auto &[id, claim] : m_claims)
         claim.key = claim.key == from ? to : claim.key;
+    for (Loss &loss : m_losses)
+        loss.key = loss.key == from ? to : loss.key;
 }
 
 qint64 HarmBook::lastFailureOf(const Problem &problem) const
 {
     const QStringList named =
         entryOf(problem.cause().code).scope == Scope::Proxy ? QStringList{UserOutcome::Service} : problem.activities();
-    qint64 last = named.isEmpty() ? m_strayedAt : 0;
+    qint64 last = named.isEmpty() ? m_erredAt : 0;
     for (const FailureRun &run : m_runs.all())
         last = named.isEmpty() || named.contains(run.subject) ? std::max(last, run.to) : last;
     return last;
@@ -120,8 +132,9 @@ void HarmBook::claimRun(const FailureRun &run, Claim wanted, qint64 since)
 {
     const auto known = m_claims.find(run.id);
     if (known == m_claims.end()) {
-        // Logs are read seldom.
-        if (run.to >= since - (run.isOnlyLogged ? 600'000 : 4 * m_interval))
+        // Logs are read seldom, and refusals take long to prove a fault.
+        const bool isFoundLate = run.isOnlyLogged || (wanted.namedAt == 0 && run.refused > run.failed + run.givenUp);
+        if (run.to >= since - (isFoundLate ? 600'000 : 4 * m_interval))
             m_claims[run.id] = std::move(wanted);
         return;
     }
@@ -136,7 +149,6 @@ void HarmBook::claimRun(const FailureRun &run, Claim wanted, qint64 since)
     } else if (isFresh && run.to > (wanted.namedAt > 0 ? claim.namedAt : claim.claimedAt) +
                                        m_interval) { // it outlasts its first cause
         wanted.notBefore = std::max(claim.written ? claim.written->span.to : 0, since - 2 * m_interval);
-        wanted.counted = claim.counted;
         claim = std::move(wanted);
     }
 }
@@ -146,6 +158,8 @@ void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpac
     const QStringList named = problem.activities() << impact.lacking;
     const qint64 since = std::min(m_now, problem.cause().since.toMSecsSinceEpoch());
     for (const FailureRun &run : m_runs.all()) {
+        if (run.excusedAt > 0 && run.excusedAt < since - m_interval && !m_claims.contains(run.id))
+            continue;
         // A new watch may not recognise what the last one has proven.
         const bool goesOn =
             run.isOpen() && run.subject == UserOutcome::Service &&
@@ -160,9 +174,14 @@ void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpac
         if (isNamed || mayBeSpoilt(run, problem, impact))
             claimRun(run, {incident.key, notBefore, isNamed ? m_now : 0, isOutage, m_now}, since);
     }
-    if (problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing)) {
-        incident.failedRequests += m_strays[{}];
-        m_strays[incident.key] += std::exchange(m_strays[{}], 0);
+    // These findings are made of server errors, also where they are too few for a run.
+    for (Loss &loss : m_losses) {
+        if (loss.key.isEmpty() && loss.outcome.failed > 0 && loss.outcome.to > m_now - 3 * m_interval &&
+            loss.outcome.witness != UserOutcome::Witness::Log && !m_claims.contains(loss.run) &&
+            (problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing))) {
+            loss.key = incident.key;
+            incident.failedRequests += countOf(loss.outcome);
+        }
     }
     settle(incident, true);
     dateByFindings(incident, problem, impact);
@@ -212,7 +231,6 @@ void HarmBook::write(Incident &incident, const FailureRun &run, Claim &claim) co
     std::erase_if(incident.harms, [&before](const Harm &each) {
         return before && each.subject == before->subject && each.span == before->span;
     });
-    incident.failedRequests += qint64(run.requests) - std::exchange(claim.counted, qint64(run.requests));
     if (run.endedAt == run.doubtFrom) // retracted
         return incident.problem.remove(u"impact");
     for (Harm &earlier : incident.harms) { // that of the last watch goes on in this one
@@ -226,15 +244,31 @@ void HarmBook::write(Incident &incident, const FailureRun &run, Claim &claim) co
         incident.harms.push_back(std::move(harm));
 }
 
+/// Requests go to the incident that has claimed their run, or else to the first one during which they failed.
+void HarmBook::countLosses(Incident &incident)
+{
+    for (Loss &loss : m_losses) {
+        const auto found = m_claims.find(loss.run);
+        const Claim *claim = found == m_claims.end() ? nullptr : &found->second;
+        const bool isClaimed = claim && claim->key == incident.key;
+        if (loss.key.isEmpty() &&
+            (claim ? isClaimed && loss.outcome.to > claim->notBefore : isDuring(incident, loss.outcome, m_interval))) {
+            loss.key = incident.key;
+            incident.failedRequests += countOf(loss.outcome);
+        } else if (loss.key == incident.key && claim && !isClaimed && !loss.isFinal &&
+                   loss.outcome.to > claim->notBefore) {
+            loss.key.clear();
+            incident.failedRequests -= std::min(incident.failedRequests, countOf(loss.outcome));
+        }
+        loss.isFinal |= isClaimed && claim->namedAt > 0 && loss.key == incident.key;
+    }
+}
+
 void HarmBook::settle(Incident &incident, bool isPresent)
 {
-    if (const auto doubled = m_doubled.extract(incident.key))
-        incident.failedRequests -= std::min(incident.failedRequests, doubled.mapped());
     std::erase_if(m_revoked, [&incident](const Claim &each) {
-        if (each.key == incident.key && each.written) {
-            incident.failedRequests -= std::min(incident.failedRequests, each.counted);
+        if (each.key == incident.key && each.written)
             std::erase_if(incident.harms, [&each](const Harm &harm) { return harm.span == each.written->span; });
-        }
         return each.key == incident.key;
     });
     for (const FailureRun &run : m_runs.all()) {
@@ -242,6 +276,7 @@ void HarmBook::settle(Incident &incident, bool isPresent)
             claim != m_claims.end() && claim->second.key == incident.key && (run.isOuter || claim->second.isOutage))
             write(incident, run, claim->second);
     }
+    countLosses(incident);
     for (Harm &harm : incident.harms) {
         if (!harm.isOpen)
             continue;

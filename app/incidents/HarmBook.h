@@ -3,7 +3,6 @@
 #pragma once
 
 #include "diagnosis/Diagnosis.h"
-#include "diagnosis/FailureCounter.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/outcomes/FailureRuns.h"
 #include "diagnosis/outcomes/Witnesses.h"
@@ -40,24 +39,30 @@ private:
         qint64 namedAt = 0; ///< by a finding of that incident; 0: it only fits
         bool isOutage = false;
         qint64 claimedAt = 0;
-        qint64 counted = 0;
         std::optional<Harm> written = {};
     };
 
+    /// The failed requests of one outcome. At most one incident counts them.
+    struct Loss
+    {
+        UserOutcome outcome;
+        qint64 run = 0;
+        QString key = {};
+        bool isFinal = false; ///< another incident can no longer claim them
+    };
+
+    void countLosses(Incident &incident);
     void claimRun(const FailureRun &run, Claim wanted, qint64 since);
     void dateByFindings(Incident &incident, const Problem &problem, const UserImpact &impact) const;
     void write(Incident &incident, const FailureRun &run, Claim &claim) const;
 
     Witnesses m_witnesses;
     FailureRuns m_runs;
-    FailureCounter m_counter;
     std::map<qint64, Claim> m_claims; ///< by run
     std::vector<Claim> m_revoked;     ///< to be taken out of their incidents
     QString m_product;
-    /// Failed requests that are in no run, by the incident that has counted them; by an empty key if none has.
-    std::map<QString, qint64> m_strays;
-    std::map<QString, qint64> m_doubled; ///< those that a run has taken since
-    qint64 m_strayedAt = 0;
+    std::vector<Loss> m_losses; ///< of the last quarter of an hour
+    qint64 m_erredAt = 0;       ///< when a server error was last counted
     qint64 m_now = 0;
     qint64 m_interval = 0;
 };

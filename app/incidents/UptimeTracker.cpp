@@ -38,7 +38,10 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnou
     else if (impact.level == UserImpact::Level::Unknown && std::ranges::any_of(state.findings, isGrave))
         span.level = UptimeSpan::Level::Unclear;
     for (const ActivityState &each : activitiesOf(state)) {
-        if (each.level != ActivityState::Level::Unknown || each.lastSuccess > state.utc.addSecs(-3600))
+        // Without the database, an answer is no proof that something works.
+        if (impact.lacking == UserOutcome::Database
+                ? each.level > ActivityState::Level::Ok
+                : each.level != ActivityState::Level::Unknown || each.lastSuccess > state.utc.addSecs(-3600))
             span.seen += each.type->id;
         if (each.witnesses.contains(u"metrics") || each.witnesses.contains(u"access-log"))
             span.basis = UptimeSpan::Basis::Users;
@@ -85,7 +88,11 @@ void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
     std::erase_if(m_changed,
                   [this](const UptimeSpan &each) { return each.from >= each.to || each.from == m_current->from; });
     const auto kindOf = [](const UptimeSpan &span) { return std::tie(span.level, span.isPlanned, span.basis); };
-    if (kindOf(now) != kindOf(*m_current) || now.to - m_current->from >= LongestUptimeSpan)
+    const bool lackedDatabase = std::ranges::any_of(harms.runs().all(), [this](const FailureRun &each) {
+        return each.subject == UserOutcome::Database && (each.isOpen() || each.endedAt >= m_current->from);
+    });
+    if (kindOf(now) != kindOf(*m_current) || (lackedDatabase && now.seen != m_current->seen) ||
+        now.to - m_current->from >= LongestUptimeSpan)
         m_changed.push_back(std::exchange(*m_current, now));
     m_current->add(now);
     m_changed.emplace_back(*m_current).usual = state.activities ? state.activities->memory : QJsonObject();

@@ -4,11 +4,13 @@
 
 #include "base/Utc.h"
 #include "diagnosis/Report.h"
+#include "health/activities/ActivityStates.h"
 #include "health/wording/Phrases.h"
 #include "incidents/IncidentFinding.h"
 #include "incidents/IncidentStory.h"
 #include "redaction/Redaction.h"
 #include "redaction/TypedSecrets.h"
+#include "report/IncidentCharts.h"
 #include "report/IncidentWording.h"
 #include "report/period/Availability.h"
 #include <QJsonArray>
@@ -110,6 +112,25 @@ private:
         m_account.timeline.push_back({at, m_phrases.say({text}, arguments)});
     }
 
+    /// The peak of the incident's chart: of the activity that failed most, or else of a node.
+    QString worstRate() const
+    {
+        const UserImpact impact = m_case.worstImpact();
+        std::pair<double, QString> worst;
+        for (const QJsonValue row : impact.activities) {
+            const Activity *activity = activityNamed(row[u"id"].toString());
+            if (const double share = row[u"failedShare"].toDouble();
+                activity && row[u"state"] == "failing"_L1 && share > worst.first)
+                worst = {std::min(share, 1.0), activityTitle(*activity, m_wording)};
+        }
+        const double ofAll = impact.failedShare.value_or(0);
+        if (worst.first == 0 && ofAll > 0)
+            worst = worstFailureRateOf(m_case);
+        if (worst.first > ofAll)
+            return u"%1 (%2)"_s.arg(m_phrases.percent(worst.first), worst.second);
+        return ofAll > 0 ? m_phrases.percent(ofAll) : QString();
+    }
+
     void addFigures()
     {
         const auto add = [this](const char *label, const QString &text) {
@@ -123,8 +144,8 @@ private:
         if (const auto failed = m_account.row.failedRequests)
             add(QT_TRANSLATE_NOOP("Wording", "Requests failed"),
                 bounded(m_phrases.figure(double(*failed)), m_incident.interruptions.empty()));
-        if (const double share = m_case.worstImpact().failedShare.value_or(0); share > 0)
-            add(QT_TRANSLATE_NOOP("Wording", "Worst failure rate"), m_phrases.percent(share));
+        if (const QString rate = worstRate(); !rate.isEmpty())
+            add(QT_TRANSLATE_NOOP("Wording", "Worst failure rate"), rate);
         if (m_incident.times > 1)
             add(QT_TRANSLATE_NOOP("Wording", "Times"), m_phrases.figure(m_incident.times));
     }

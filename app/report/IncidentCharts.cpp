@@ -121,6 +121,18 @@ QStringList chartedTargets(const IncidentCase &of)
     return targets;
 }
 
+std::pair<double, QString> worstFailureRateOf(const IncidentCase &of)
+{
+    std::pair<double, QString> worst;
+    for (const QString &target : chartedTargets(of)) {
+        for (const LineChart::Point &point : curveOf(of, reportedFigures().front(), target)) {
+            if (point.at > of.begin().toMSecsSinceEpoch() && point.at <= of.end().toMSecsSinceEpoch())
+                worst = std::max(worst, {point.value / 100, target});
+        }
+    }
+    return worst;
+}
+
 std::vector<LineChart> incidentCharts(const IncidentCase &of)
 {
     const QStringList targets = chartedTargets(of).mid(0, LineChart::MostLines);

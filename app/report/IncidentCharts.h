@@ -15,4 +15,8 @@ QStringList chartedTargets(const IncidentCase &of);
 /// Failed requests, latency and load, and what else its findings are about. Each has data.
 std::vector<LineChart> incidentCharts(const IncidentCase &of);
 
+/// The highest point during the incident in the chart of failed requests, as a share, with its node. 0 if there is
+/// none.
+std::pair<double, QString> worstFailureRateOf(const IncidentCase &of);
+
 } // namespace rollcall

@@ -38,29 +38,30 @@ FailureRun *FailureRuns::newest(const QString &subject, bool isOuter)
 void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qint64 interval)
 {
     const Subject &known = m_subjects[outcome.subject];
-    const Activity *activity = activityNamed(outcome.subject);
     const bool isLogged = outcome.witness == UserOutcome::Witness::Log;
     FailureRun *run = newest(outcome.subject, isOuter);
-    if (run && run->isOpen() && outcome.from - run->to > std::max(LongestLull, 3 * interval))
-        run->endedAt = run->isOnlyLogged ? run->to : outcome.from;
+    const bool isNewFault = run && run->isOpen() && run->excusedAt > 0 && outcome.from > run->excusedAt;
+    if (isNewFault || (run && run->isOpen() && outcome.from - run->to > std::max(LongestLull, 3 * interval)))
+        run->endedAt = run->isOnlyLogged ? run->to : std::max(run->to, outcome.from);
     if (!run || !run->isOpen()) {
         const bool isNext = outcome.from - known.last.to < interval / 2;
         qint64 from =
             isMost ? outcome.to - failingTimeOf(outcome) - (isNext ? failingTimeOf(known.last) : 0) : outcome.from;
         from = std::clamp(known.workedAt, from - outcome.waited, from);
         const qint64 doubtFrom = known.workedAt > 0 ? std::clamp(known.workedAt, from - LongestLull, from) : from;
+        // Users may have met an outage of the service before our next request did.
+        for (const FailureRun &each : m_runs) {
+            if (outcome.subject == UserOutcome::Service && !each.isOuter && each.isOpen() && each.from >= doubtFrom)
+                from = std::min(from, each.from);
+        }
         run = &m_runs.emplace_back(FailureRun{++m_lastId, outcome.subject, isOuter, isMost, doubtFrom, from});
     }
     // After a gap in the readings, the nodes' long spans fall into two outcomes.
     if (isMost && run->outcomes == 1 && outcome.to - outcome.from > 2 * interval)
         run->from += outcome.to - outcome.from - failingTimeOf(outcome);
-    // A wrong password is not counted, but the refusals with which a fault began are.
-    if (isOuter && activity && !activity->parts.contains(activity->id) &&
-        outcome.witness != UserOutcome::Witness::Canary)
-        run->requests += outcome.lost() + (run->outcomes == 0 && outcome.refused > outcome.worked &&
-                                                   known.last.share() > 0.1 && known.last.worked > 0
-                                               ? known.last.refused
-                                               : 0);
+    if (outcome.from > run->servedAt)
+        run->servedAt = 0;
+    run->failedAt = outcome.from;
     run->to = std::max(run->to, outcome.to);
     run->failed += outcome.failed;
     run->refused += outcome.refused;
@@ -84,28 +85,58 @@ void FailureRuns::succeed(const UserOutcome &outcome, bool isOuter, qint64 inter
     run->endedAt = std::max(run->from + 1, std::max(outcome.from, run->to) + failingTimeOf(outcome) - spared);
     if (lull <= std::max<qint64>(75'000, 3 * interval))
         run->to = run->endedAt;
+    if (run->servedAt > 0)
+        run->to = run->endedAt = std::clamp(run->servedAt, run->from + 1, run->endedAt);
 }
 
-bool FailureRuns::add(const UserOutcome &outcome, qint64 interval)
+/// Our own requests date an outage of the service. The access log adds how many users met it, and when the first
+/// was turned away or got through again.
+qint64 FailureRuns::addToOutage(const UserOutcome &logged, qint64 interval)
 {
-    if (outcome.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::AccessLog) {
-        // Our own requests date such an outage; the log adds how many users met it.
-        if (FailureRun *run = newest(outcome.subject, true);
-            run && (run->isOpen() || run->endedAt > outcome.from - interval))
-            run->requests += outcome.lost();
-        return false;
+    FailureRun *run = newest(UserOutcome::Service, true);
+    if (!run || (!run->isOpen() && run->endedAt <= logged.from - interval))
+        return 0;
+    if (logged.lost() > 0 && run->isOpen())
+        run->from = std::clamp(logged.from, std::min(run->doubtFrom, run->from), run->from);
+    if (logged.worked > 0 && run->servedAt == 0 && logged.from > run->failedAt) {
+        run->servedAt = logged.from;
+        if (run->endedAt > logged.from)
+            run->to = run->endedAt = logged.from;
     }
+    return run->id;
+}
+
+/// Nobody may try an activity again for minutes, and its failures during an outage must not join those of the next
+/// fault.
+void FailureRuns::excuse(qint64 interval)
+{
+    const FailureRun *outage = newest(UserOutcome::Service, true);
+    if (!outage || outage->isOpen() || outage->endedAt == outage->doubtFrom)
+        return;
+    for (FailureRun &each : m_runs) {
+        if (each.subject != outage->subject && each.from >= outage->from - 2 * interval)
+            each.excusedAt = each.failedAt <= outage->endedAt ? outage->endedAt : 0;
+    }
+}
+
+qint64 FailureRuns::add(const UserOutcome &outcome, qint64 interval)
+{
+    if (outcome.subject == UserOutcome::Other)
+        return 0;
+    if (outcome.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::AccessLog)
+        return addToOutage(outcome, interval);
     const double attempts = outcome.worked + outcome.lost();
     if (attempts == 0) {
         if (FailureRun *run = newest(outcome.subject, true);
             run && run->isOpen() && !std::exchange(run->isConfirmed, true))
             run->from = std::clamp(outcome.from, run->from - interval, run->from);
-        return false;
+        return 0;
     }
     const Activity *activity = activityNamed(outcome.subject);
     const double share =
         (outcome.lost() - (outcome.isConfirmed || outcome.worked == 0 ? 0 : outcome.refused)) / attempts;
-    share > 0.1 ? fail(outcome, true, !activity, interval) : succeed(outcome, true, interval);
+    const bool isFailing = share > (outcome.isProven ? 0.01 : 0.1);
+    isFailing ? fail(outcome, true, !activity, interval) : succeed(outcome, true, interval);
     if (activity)
         share > 0.5 ? fail(outcome, false, true, interval) : succeed(outcome, false, interval);
     // The readings in which an outage begins and ends are no time of partial service.
@@ -116,10 +147,12 @@ bool FailureRuns::add(const UserOutcome &outcome, qint64 interval)
         if (!outer->isOpen() && outer->to - inner->to <= 5 * interval / 2 && outer->to == outer->endedAt)
             std::tie(outer->to, outer->endedAt) = std::tie(inner->to, inner->endedAt);
     }
+    excuse(interval);
+    const qint64 id = isFailing ? outer->id : 0;
     Subject &known = m_subjects[outcome.subject];
     known.last = outcome;
     if (share > 0.5)
-        return true;
+        return id;
     known.workedAt = outcome.to - failingTimeOf(outcome);
     // What the canary tests is a write, so it speaks for the database sooner than the next health check.
     if (activity && activity->isOutage && activity->row.contains(u"probes")) {
@@ -128,7 +161,7 @@ bool FailureRuns::add(const UserOutcome &outcome, qint64 interval)
         if (FailureRun *run = newest(UserOutcome::Database, true); run && run->isOpen() && run->to < outcome.to)
             run->endedAt = run->to = std::max(run->to, writes ? writes->to : 0);
     }
-    return share > 0.1;
+    return id;
 }
 
 void FailureRuns::retract(const QString &subject)

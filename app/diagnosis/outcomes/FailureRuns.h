@@ -18,9 +18,11 @@ struct FailureRun
     bool isMost = true;
     qint64 doubtFrom = 0; ///< the last success before it
     qint64 from = 0;
-    qint64 to = 0;       ///< the first success, if that came soon; else the last failure
-    qint64 endedAt = 0;  ///< the first success; 0: none yet
-    double requests = 0; ///< of users
+    qint64 to = 0;        ///< the first success, if that came soon; else the last failure
+    qint64 endedAt = 0;   ///< the first success; 0: none yet
+    qint64 failedAt = 0;  ///< when the last attempt that failed was made
+    qint64 servedAt = 0;  ///< of the service: the first success of a user since; 0: none was seen
+    qint64 excusedAt = 0; ///< the end of the outage of the service in which all its failures fell; 0: they did not
     double failed = 0, refused = 0, givenUp = 0;
     int outcomes = 0;
     bool isConfirmed = false;
@@ -36,8 +38,9 @@ struct FailureRun
 class FailureRuns
 {
 public:
-    /// `interval`: between two readings, in milliseconds. Returns whether its failures are part of a run.
-    bool add(const UserOutcome &outcome, qint64 interval);
+    /// `interval`: between two readings, in milliseconds. Returns the id of the run that its failures are part of, or
+    /// 0.
+    qint64 add(const UserOutcome &outcome, qint64 interval);
     /// Takes back the open run, which was a fault of the witness.
     void retract(const QString &subject);
     void forgetOld(qint64 now);
@@ -54,6 +57,8 @@ private:
     };
 
     FailureRun *newest(const QString &subject, bool isOuter);
+    qint64 addToOutage(const UserOutcome &logged, qint64 interval);
+    void excuse(qint64 interval);
     void fail(const UserOutcome &outcome, bool isOuter, bool isMost, qint64 interval);
     void succeed(const UserOutcome &outcome, bool isOuter, qint64 interval);
 

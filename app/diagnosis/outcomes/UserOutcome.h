@@ -16,6 +16,8 @@ struct UserOutcome
     // What all users need.
     static constexpr QLatin1StringView Service{"service"};
     static constexpr QLatin1StringView Database{"database"};
+    /// Requests of no activity. Only their failures are known, so they date nothing.
+    static constexpr QLatin1StringView Other{"other"};
 
     QString subject; ///< one of those, or the id of an activity
     Witness witness = Witness::Metrics;
@@ -27,7 +29,10 @@ struct UserOutcome
     double givenUp = 0;
     qint64 waited = 0;        ///< by those that failed, which began so much earlier
     bool isConfirmed = false; ///< something else shows the same fault; without attempts, it says only that
+    bool isProven = false;    ///< a finding says that the activity fails, so even a small share counts
 
+    /// Whether it counts users' own requests.
+    bool isOfRequests() const;
     double lost() const { return failed + refused + givenUp; }
     double share() const { return lost() > 0 ? lost() / (lost() + worked) : 0; }
 };

@@ -50,6 +50,12 @@ void countFailure(const Outcome &answer, UserOutcome &outcome)
 
 } // namespace
 
+bool UserOutcome::isOfRequests() const
+{
+    const Activity *activity = activityNamed(subject);
+    return witness != Witness::Canary && witness != Witness::Probe && (!activity || isMadeOfRequests(*activity));
+}
+
 std::vector<UserOutcome> Witnesses::take(const ClusterState &state)
 {
     readAttempts(state);
@@ -96,20 +102,28 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
     const qint64 until = utcMsOf(state, round.to);
     std::map<const Activity *, UserOutcome> outcomes;
     QSet<const Activity *> endedBadly;
+    const bool isLog = state.activities->log && &round == &*state.activities->log;
+    const auto witness = isLog ? UserOutcome::Witness::AccessLog : UserOutcome::Witness::Metrics;
+    double worked = 0;
+    double turnedAway = 0; // for lack of a node
+    Attempts other;
+    if (isLog == state.activities->isLogNearest)
+        other = round.other - (before ? before->other : Attempts());
     for (const WayReading &each : round.ways) {
         if (std::ranges::find(state.activities->ways, each.way, &WayReading::way)->isLogged != each.isLogged)
             continue;
         const QString &id = each.way->activity->id;
-        const auto witness = each.isLogged ? UserOutcome::Witness::AccessLog : UserOutcome::Witness::Metrics;
         const WayReading *known = before ? before->find(each.way) : nullptr;
         Attempts added = known ? each.total - known->total : each.total;
         double givenUp = std::max(0.0, each.givenUp - (known ? known->givenUp : 0));
         if (each.way->isUnproven && std::exchange(added.worked, 0) > 0 && !m_unproven.contains(id))
             m_unproven[id] = utcMsOf(state, from);
-        if (isOfSilentNode(each.status) && m_awayAt >= from && added.broken + givenUp > 0)
-            m_outcomes.push_back({UserOutcome::Service, witness, utcMsOf(state, from), until, 0,
-                                  std::exchange(added.broken, 0) + std::exchange(givenUp, 0)});
-        if (added.count() + givenUp == 0 || (each.way->isUnproven && !each.failing.isLikely))
+        worked += added.worked;
+        if (isOfSilentNode(each.status) && m_awayAt >= from)
+            turnedAway += std::exchange(added.broken, 0) + std::exchange(givenUp, 0);
+        const bool isInconclusive = each.way->isUnproven && !each.failing.isLikely;
+        other.broken += isInconclusive && isMadeOfRequests(*each.way->activity) ? added.broken : 0;
+        if (added.count() + givenUp == 0 || isInconclusive)
             continue;
         UserOutcome &outcome =
             outcomes.try_emplace(each.way->activity, UserOutcome{id, witness, utcMsOf(state, from), until})
@@ -127,6 +141,7 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
         outcome.isConfirmed |=
             each.failing.isLikely ||
             (!each.way->isPublic && added.refused > (each.crowd > 2 ? added.worked / 4 : added.worked + 2));
+        outcome.isProven |= each.failing.isProven;
         if (!each.isLogged || each.streak.count() > 0)
             endedBadly << each.way->activity;
         m_attemptedAt[id] = until;
@@ -138,6 +153,18 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
             outcome.worked + outcome.lost() < 6)
             m_outcomes.push_back({outcome.subject, outcome.witness, outcome.to, outcome.to, 1});
     }
+    if (other.failed() > 0)
+        m_outcomes.push_back(
+            {UserOutcome::Other, witness, utcMsOf(state, from), until, 0, other.broken, other.refused});
+    if (turnedAway > 0) {
+        // Attempts come evenly, and those that worked came first unless the round saw the outage end.
+        const qint64 begin = utcMsOf(state, from);
+        const double spared = round.servedFrom ? 0 : worked / (worked + turnedAway);
+        m_outcomes.push_back(
+            {UserOutcome::Service, witness, begin + qint64(spared * double(until - begin)), until, 0, turnedAway});
+    }
+    if (round.servedFrom)
+        m_outcomes.push_back({UserOutcome::Service, witness, utcMsOf(state, *round.servedFrom), until, 1});
 }
 
 void Witnesses::readProxy(const ClusterState &state)

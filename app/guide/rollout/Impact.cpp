@@ -5,7 +5,6 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemFaults.h"
 #include "guide/gates/Gate.h"
-#include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Entry.h"
 #include "incidents/Incident.h"
 #include "incidents/IncidentStory.h"
@@ -140,40 +139,53 @@ bool ImpactMeter::hasNewsSince(const Impact &recorded) const
     return areFailuresNews || m_impact.incidents != recorded.incidents;
 }
 
+void ImpactMeter::noteOutcomes(const ClusterState &state)
+{
+    if (state.isOffline || state.isPaused) { // that says nothing about the users
+        m_earlierGap = m_impact.longestGap;
+        m_impact.failingSince = 0;
+        m_runs = {};
+        return m_witnesses.reset();
+    }
+    if (!m_witnesses) {
+        m_witnesses.emplace().take(state); // what it has so far is from before
+        return;
+    }
+    for (const UserOutcome &outcome : m_witnesses->take(state)) {
+        if (outcome.isOfRequests() && outcome.witness != UserOutcome::Witness::Log)
+            m_impact.failedOfUsers += qint64(std::min(outcome.failed, 1e9));
+        if (outcome.subject != UserOutcome::Service || !state.file->hasProxy() || outcome.refused > 0)
+            continue;
+        // The gap of an earlier procedure, or of this one before it was resumed, goes on.
+        if (m_runs.all().empty() && m_impact.failingSince > 0 && outcome.lost() > 0)
+            m_runs.add({outcome.subject, UserOutcome::Witness::Probe, std::min(m_impact.failingSince, outcome.from),
+                        outcome.to, 0, 1},
+                       state.file->interval.count());
+        m_runs.add(outcome, state.file->interval.count());
+        if (outcome.worked > 0 && outcome.witness == UserOutcome::Witness::Probe)
+            m_impact.failingSince = 0;
+    }
+    m_impact.longestGap = m_earlierGap;
+    for (const FailureRun &run : m_runs.all()) {
+        m_impact.longestGap = std::max(m_impact.longestGap, Milliseconds(std::max(run.to, run.endedAt) - run.from));
+        m_impact.failingSince = run.isOpen() ? run.from : 0;
+    }
+}
+
 void ImpactMeter::observe(const ClusterState &state, bool knowsWork)
 {
     if (knowsWork)
         noteIncidents(state);
     noteOutage(state);
-    const qint64 counted = m_failures.take(state);
-    const std::optional<double> known = std::exchange(m_logged, std::nullopt);
-    for (std::size_t i = 0; state.activities && state.activities->log && i < state.activities->log->ways.size(); ++i)
-        m_logged = m_logged.value_or(0) + state.activities->log->ways[i].total.broken;
-    m_impact.failedOfUsers += known && m_logged >= known ? qint64(*m_logged - *known) : counted;
+    noteOutcomes(state);
     if (!state.file->hasProxy())
         return;
     const TargetFacts &proxy = state.target(state.file->proxyId()).facts;
     const auto before = std::exchange(m_counted, std::pair(proxy.requests, proxy.failedRequests));
-    if (state.isOffline || state.isPaused) {
-        m_impact.failingSince = 0;
-        m_failingSince.reset(); // says nothing about the users
+    if (state.isOffline || state.isPaused || !before || proxy.requests <= before->first)
         return;
-    }
-    if (!before || proxy.requests <= before->first)
-        return;
-    const qint64 requests = proxy.requests - before->first;
-    const qint64 failed = proxy.failedRequests - before->second;
-    m_impact.requests += requests;
-    m_impact.failed += failed;
-    if (!m_failingSince && failed == requests && m_impact.failingSince > 0)
-        m_failingSince =
-            state.at - Milliseconds(std::max<qint64>(0, state.utc.toMSecsSinceEpoch() - m_impact.failingSince));
-    if (m_failingSince)
-        m_impact.longestGap =
-            std::max(m_impact.longestGap, std::chrono::duration_cast<Milliseconds>(state.at - *m_failingSince));
-    m_failingSince = failed < requests ? std::nullopt : std::optional(m_failingSince.value_or(state.at));
-    if (!m_failingSince || m_impact.failingSince == 0)
-        m_impact.failingSince = m_failingSince ? state.utc.toMSecsSinceEpoch() : 0;
+    m_impact.requests += proxy.requests - before->first;
+    m_impact.failed += proxy.failedRequests - before->second;
 }
 
 } // namespace rollcall

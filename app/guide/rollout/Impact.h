@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "diagnosis/FailureCounter.h"
+#include "diagnosis/outcomes/FailureRuns.h"
+#include "diagnosis/outcomes/Witnesses.h"
 #include "guide/procedure/GuideText.h"
 #include "health/state/ClusterState.h"
 
@@ -15,7 +16,7 @@ struct Impact
 
     qint64 requests = 0;
     qint64 failed = 0;
-    Milliseconds longestGap{0}; ///< from a failed request to the next good one
+    Milliseconds longestGap{0}; ///< from a failed request to the first success
     QStringList incidents = {}; ///< unplanned problems in English; of warnings, only those that began meanwhile
     QStringList causes = {};    ///< for each incident, the key of its finding; journals of 0.3.0 and earlier have none
     qint64 failedOfUsers = 0;   ///< users' own requests, as the nodes or the access log counted them
@@ -43,7 +44,7 @@ struct Outage
 class ImpactMeter
 {
 public:
-    explicit ImpactMeter(Impact earlier = {}) : m_impact(std::move(earlier)) {}
+    explicit ImpactMeter(Impact earlier = {}) : m_impact(std::move(earlier)), m_earlierGap(m_impact.longestGap) {}
 
     /// The warnings of this state are older than the procedure, and so is the absence of a node that it adds.
     void skipWarningsOf(const ClusterState &state, const QString &addedNode = {});
@@ -59,15 +60,16 @@ public:
 private:
     void noteIncidents(const ClusterState &state);
     void noteOutage(const ClusterState &state);
+    void noteOutcomes(const ClusterState &state);
 
     Impact m_impact;
-    FailureCounter m_failures;
-    std::optional<double> m_logged; ///< server errors in the access log so far
+    Milliseconds m_earlierGap; ///< the longest that `m_runs` does not have
+    std::optional<Witnesses> m_witnesses;
+    FailureRuns m_runs; ///< of the service
     QDateTime m_lastGood;
     std::optional<Outage> m_outage;
     std::optional<std::pair<qint64, qint64>> m_counted; ///< the proxy's requests and failures in the last state
-    std::optional<TimePoint> m_failingSince;
-    QHash<QString, Severity> m_older; ///< faults from before the procedure, while they last; by kin
+    QHash<QString, Severity> m_older;                   ///< faults from before the procedure, while they last; by kin
 };
 
 } // namespace rollcall

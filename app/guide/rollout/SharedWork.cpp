@@ -23,12 +23,16 @@ QString leaseName(const ClusterFile &file, const QString &origin)
     return u"%1-%2.lease"_s.arg(clusterDigest(file), origin);
 }
 
+QJsonObject contentOfLease(const QString &path)
+{
+    QFile file(path);
+    return QJsonDocument::fromJson(file.open(QFile::ReadOnly) ? file.readAll() : QByteArray()).object();
+}
+
 /// Empty once it has expired, or if the clock was set back.
 QJsonObject leaseIn(const QString &path, const QDateTime &now)
 {
-    QFile file(path);
-    const QJsonObject json =
-        QJsonDocument::fromJson(file.open(QFile::ReadOnly) ? file.readAll() : QByteArray()).object();
+    const QJsonObject json = contentOfLease(path);
     const qint64 until = json[u"until"].toInteger();
     return until > now.toSecsSinceEpoch() && until < now.toSecsSinceEpoch() + 2 * SharedWork::Lease.count()
                ? json
@@ -60,6 +64,22 @@ SharedWork SharedWork::told(const ClusterFile &file, const QString &folder, cons
     for (const QFileInfo &each : QDir(folder).entryInfoList({u"*.lease"_s}, QDir::Files, QDir::Name)) {
         if (each.fileName().startsWith(clusterDigest(file)) && each.fileName() != leaseName(file, nameDigest({except})))
             all.add(from(leaseIn(each.filePath(), now)));
+    }
+    return all;
+}
+
+std::vector<SharedWork> SharedWork::abandoned(const ClusterFile &file, const QString &folder, const QDateTime &now)
+{
+    std::vector<SharedWork> all;
+    for (OngoingWork::Author &author : OngoingWork::authors(file, folder)) {
+        author.about[u"by"] = thisUser();
+        if (!author.isRunning)
+            all.push_back({author.work, QJsonArray{author.about}, now});
+    }
+    for (const QFileInfo &each : QDir(folder).entryInfoList({clusterDigest(file) + u"*.lease"_s}, QDir::Files)) {
+        const QJsonObject lease = contentOfLease(each.filePath());
+        if (const qint64 until = lease[u"until"].toInteger(); until > 0 && until <= now.toSecsSinceEpoch())
+            all.emplace_back(from(lease)).lapsedAt = QDateTime::fromSecsSinceEpoch(until, now.timeZone());
     }
     return all;
 }

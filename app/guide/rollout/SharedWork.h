@@ -18,12 +18,15 @@ struct SharedWork
     /// Never with a hold, whose alert would be resolved by the end of the lease.
     PlannedWork work = {};
     QJsonArray procedures = {}; ///< each with `by`, and with `title` and `step` as GuideText
+    QDateTime lapsedAt = {};    ///< only from abandoned(): from then on, the work was no longer expected
 
     /// Of this user on this computer. `folder`: see OngoingWork.
     static SharedWork own(const ClusterFile &file, const QString &folder, const QDateTime &now);
     /// What the other computers, but for `except`, have told.
     static SharedWork told(const ClusterFile &file, const QString &folder, const QDateTime &now,
                            const QString &except = {});
+    /// What guides on this computer have left unfinished, and what other computers have ceased to tell.
+    static std::vector<SharedWork> abandoned(const ClusterFile &file, const QString &folder, const QDateTime &now);
     /// Replaces what `origin` told before. What has ended stays until a watch on this computer has had time to see so.
     Result<void> store(const ClusterFile &file, const QString &folder, const QString &origin,
                        const QDateTime &now) const;

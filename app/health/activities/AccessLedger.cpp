@@ -30,7 +30,14 @@ bool AccessLedger::add(const QJsonObject &reading, TimePoint at, double noticed)
     const qint64 now = std::max<qint64>(0, reading[u"at"].toInteger());
     const std::vector<AccessRound> rounds = AccessRound::allIn(reading[u"counts"].toObject());
     std::map<int, int> failedAlone; // by way, the rounds in which others worked
+    m_last.servedFrom.reset();
     for (const AccessRound &each : rounds) {
+        const bool lackedNode =
+            std::ranges::any_of(each.ways, [](const auto &way) { return isOfSilentNode(int(way.second.status)); });
+        if (lackedNode)
+            m_last.servedFrom.reset();
+        if (!m_last.servedFrom && each.servedFrom > 0)
+            m_last.servedFrom = at - std::clamp<Milliseconds>(Milliseconds(now - each.servedFrom), 0ms, 24h);
         const bool hasSuccess =
             std::ranges::any_of(each.ways, [](const auto &way) { return way.second.attempts.worked > 0; });
         for (const auto &[index, way] : each.ways)
@@ -53,6 +60,7 @@ void AccessLedger::add(const AccessRound &logged, TimePoint at, double noticed)
 {
     m_last.from = m_readAt.value_or(at - Milliseconds(std::clamp<qint64>(logged.to - logged.from, 15'000, 60'000)));
     m_readAt = m_last.at = m_last.to = std::max(at, m_last.from);
+    m_last.other += logged.other;
     ActivityRound round;
     round.logged = &logged;
     round.hasOnlyErrors = m_hasOnlyErrors;

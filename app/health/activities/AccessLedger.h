@@ -14,6 +14,8 @@ struct WitnessReadings
     TimePoint at;
     TimePoint from = {}, to = {}; ///< of the round, on average over the nodes
     UsersFlow flow = {};
+    Attempts other = {};                      ///< failed requests of no activity, since the watch began
+    std::optional<TimePoint> servedFrom = {}; ///< in the log's last reading; see AccessRound
 
     /// Null if nobody has taken it.
     const WayReading *find(const ActivityWay *way) const;

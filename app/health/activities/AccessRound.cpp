@@ -20,6 +20,11 @@ static auto storedFiguresOf(LoggedAttempts &each)
                       &each.status,       &each.clients, &each.crowd,      &each.weight,      &each.lastExpired};
 }
 
+bool isMadeOfRequests(const Activity &activity)
+{
+    return !activity.parts.contains(activity.id);
+}
+
 QStringList routesOf(const ActivityWay &way)
 {
     const ActivityWay &first = *std::ranges::find(activityWays(), way.activity, &ActivityWay::activity);
@@ -43,7 +48,12 @@ QJsonObject AccessRound::toJson() const
             row.removeLast();
         rows.append(row);
     }
-    return {{u"from"_s, from}, {u"to"_s, to}, {u"ways"_s, rows}};
+    QJsonObject json{{u"from"_s, from}, {u"to"_s, to}, {u"ways"_s, rows}};
+    if (other.failed() > 0)
+        json[u"other"] = QJsonArray{other.refused, other.broken};
+    if (servedFrom > 0)
+        json[u"served"] = servedFrom - from;
+    return json;
 }
 
 std::vector<AccessRound> AccessRound::allIn(const QJsonObject &counts)
@@ -59,6 +69,10 @@ std::vector<AccessRound> AccessRound::allIn(const QJsonObject &counts)
         AccessRound &round = rounds.emplace_back();
         round.from = std::clamp<qint64>(json[u"from"].toInteger(), 0, Latest);
         round.to = std::clamp(json[u"to"].toInteger(), round.from, Latest);
+        round.other = {.refused = std::clamp(json[u"other"][0].toDouble(), 0.0, 1e9),
+                       .broken = std::clamp(json[u"other"][1].toDouble(), 0.0, 1e9)};
+        if (json[u"served"].isDouble())
+            round.servedFrom = round.from + std::clamp<qint64>(json[u"served"].toInteger(), 0, round.to - round.from);
         for (const QJsonValue row : json[u"ways"].toArray()) {
             const qsizetype index = names.indexOf(row[0].toString());
             if (index < 0)

@@ -41,12 +41,16 @@ struct AccessRound
 {
     qint64 from = 0, to = 0;
     std::map<int, LoggedAttempts> ways = {}; ///< by the index in activityWays()
+    Attempts other = {};                     ///< failed requests of no activity
+    qint64 servedFrom = 0; ///< the first success after which no request lacked a node; 0: there is none
 
     QJsonObject toJson() const;
     /// Those in the result of AccessTally::take(), oldest first.
     static std::vector<AccessRound> allIn(const QJsonObject &counts);
 };
 
+/// False for what the server does in the background, such as sending mail.
+bool isMadeOfRequests(const Activity &activity);
 /// The `routes` of a way in its product's profile.
 QStringList routesOf(const ActivityWay &way);
 /// A name that stays the same between releases, unlike the index.

@@ -16,19 +16,17 @@ static double successesOfUsers(const AttemptsByWay &attempts)
     return worked;
 }
 
-static Attempts withoutOwn(const Attempts &counted, Attempts own)
-{
-    // Our times include the way to the node.
-    own.seconds = std::min(own.seconds, own.worked * counted.meanSeconds());
-    return counted - own;
-}
-
-bool ActivityLedger::add(TargetId id, const MetricsFact &metrics, TimePoint at, const ClusterFile &file, bool isLast)
+bool ActivityLedger::add(TargetId id, const MetricsFact &metrics, const NodeRound &round, const ClusterFile &file,
+                         bool isLast)
 {
     if (metrics.users.isEmpty() && metrics.attempts.isEmpty())
         return false;
     const auto [place, isFirst] = m_nodes.try_emplace(id);
     Counters &node = place->second;
+    const TimePoint at = round.to;
+    for (const auto &[index, added] : round.attempts.asKeyValueRange())
+        node.added[index] += added;
+    node.failed += round.users.failed;
     // An extra reading is left to the next regular one, or a few seconds would count as several rounds.
     if (!isFirst && at - node.at <= (isLast ? 0ms : std::min<Milliseconds>(file.interval / 3, 5s)))
         return false;
@@ -42,43 +40,34 @@ bool ActivityLedger::add(TargetId id, const MetricsFact &metrics, TimePoint at, 
             m_totals[index] += totals;
         m_timers.begin(metrics.timers);
     } else if (at - node.at < 15min + file.interval) {
-        addToRound(id, node, metrics, at);
+        addToRound(id, node, at);
+        if (round.isContinued)
+            m_timers.add(node.timers, metrics.timers);
     }
     m_awaited = m_awaited + (isFirst ? 1 : 0) - (node.isAwaited ? 1 : 0);
-    node = {metrics.attempts, {}, node.own, metrics.timers, metrics.startTime, at, isFirst};
+    node = {{}, 0, metrics.timers, at, isFirst};
     if (m_awaited == 0 && !m_round.nodes.empty())
         endRound();
     return m_endedAt != before;
 }
 
-void ActivityLedger::addToRound(TargetId id, Counters &node, const MetricsFact &metrics, TimePoint at)
+void ActivityLedger::addToRound(TargetId id, const Counters &node, TimePoint at)
 {
     ActivityRound::OfNode &read = m_round.nodes[id];
     read.seconds = double((at - node.at) / 1.0s);
     m_round.seconds = std::max(m_round.seconds, read.seconds);
     m_round.at = at;
     m_round.earliest = std::min(m_round.earliest, node.at);
-    // What a process counted while it started is left out, like what the old one counted last.
-    if (node.startTime != metrics.startTime)
-        return;
-    for (const auto &[index, now] : metrics.attempts.asKeyValueRange()) {
-        const Attempts last = node.attempts.value(index);
-        if (now == last || now.count() < last.count())
-            continue;
-        // An answer can overtake a reading that was taken before it.
-        const Attempts added = withoutOwn(now - last, node.ownBefore.value(index));
-        read.added[index] = withoutOwn(added, node.own.value(index));
-        if (node.own.contains(index)) {
-            const Attempts rest = node.own[index] - added;
-            node.own[index] = rest.count() > 0 ? rest : Attempts();
-        }
-        if (const ActivityWay &way = activityWays()[std::size_t(index)]; way.activity->isEssential && !way.isPublic)
-            m_round.presence += read.added[index].count();
+    read.added = node.added;
+    m_round.otherFailed += node.failed;
+    for (const auto &[index, added] : node.added.asKeyValueRange()) {
+        const ActivityWay &way = activityWays()[std::size_t(index)];
+        m_round.presence += way.activity->isEssential && !way.isPublic ? added.count() : 0;
+        m_round.otherFailed -= isMadeOfRequests(*way.activity) ? added.broken : 0;
         m_ways.try_emplace(index, index);
     }
     read.worked = successesOfUsers(read.added);
     m_round.worked += read.worked;
-    m_timers.add(node.timers, metrics.timers);
 }
 
 void ActivityLedger::endRound()
@@ -95,6 +84,7 @@ void ActivityLedger::endRound()
         way.add(m_round, m_timers);
         m_memory[storedNameOf(*way.reading().way)] = way.memory();
     }
+    m_last.other.broken += std::max(0.0, m_round.otherFailed);
     m_last.from = m_last.to = m_round.at;
     for (const auto &[id, read] : m_round.nodes) {
         const auto earlier = m_round.at - m_nodes.at(id).at;
@@ -119,19 +109,6 @@ void ActivityLedger::recall(const QJsonObject &memory)
         if (const QJsonValue known = memory[u"log"][storedNameOf(activityWays()[std::size_t(index)])]; known.isObject())
             m_log.ways().try_emplace(index, index).first->second.recall(known.toObject(), age);
     }
-}
-
-void ActivityLedger::subtract(TargetId id, const QString &handler, const Outcome &outcome)
-{
-    const auto node = m_nodes.find(id);
-    if (node == m_nodes.end() || outcome.status == 0)
-        return;
-    const auto count = [&](RequestFigure figure, double value) {
-        countAttempts(node->second.own, handler.toLatin1(), QByteArray::number(outcome.status), figure, value);
-    };
-    count(RequestFigure::Count, 1);
-    count(RequestFigure::Quick, outcome.latency <= 1s ? 1 : 0);
-    count(RequestFigure::Seconds, double(outcome.latency / 1.0s));
 }
 
 void ActivityLedger::renumber(const std::vector<TargetId> &successors)
@@ -167,7 +144,7 @@ std::shared_ptr<const ActivityReadings> ActivityLedger::readings(TimePoint now, 
     if (m_endedAt) {
         for (const auto &[index, way] : m_ways)
             readings->ways.push_back(way.reading());
-        readings->counters = {readings->ways, *m_endedAt, m_last.from, m_last.to};
+        readings->counters = {readings->ways, *m_endedAt, m_last.from, m_last.to, {}, m_last.other};
     }
     const TimePoint recently = now - 3 * file.interval - file.timeout;
     if (m_log.readAt() < recently)
@@ -183,6 +160,7 @@ std::shared_ptr<const ActivityReadings> ActivityLedger::readings(TimePoint now, 
     // Most users may come through another proxy.
     const bool isAlone = m_endedAt < recently;
     const bool seesMost = !m_log.isSampled() && m_last.flow.perSecond <= 2 * log.flow.perSecond + 0.05;
+    readings->isLogNearest = isAlone || seesMost;
     if (isAlone)
         readings->flow = log.flow;
     for (const WayReading &each : log.ways) {

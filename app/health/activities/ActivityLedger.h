@@ -4,6 +4,7 @@
 
 #include "cluster/ClusterFile.h"
 #include "health/activities/AccessLedger.h"
+#include "health/tracking/CounterReader.h"
 
 namespace rollcall {
 
@@ -14,6 +15,7 @@ struct ActivityReadings
     TimePoint at;
     std::optional<WitnessReadings> counters = {};
     std::optional<WitnessReadings> log = {}; ///< absent unless it was read lately
+    bool isLogNearest = false;               ///< it sees most users, or nothing else sees any
     UsersFlow flow = {};
     QJsonObject memory = {}; ///< for ActivityLedger::recall()
 };
@@ -21,15 +23,13 @@ struct ActivityReadings
 /// The topic of the InspectionFact by which a watch, and so its recording, gets what an earlier one knew.
 inline constexpr QLatin1StringView RecalledTopic("recalled");
 
-/// Turns the nodes' counters into rounds, without Rollcall's own requests. The nodes are read in turn, and a fault of
-/// all must not seem to spread from one to the next.
+/// Joins the rounds of the nodes into those of the cluster. The nodes are read in turn, and a fault of all must not
+/// seem to spread from one to the next.
 class ActivityLedger
 {
 public:
     /// True if it ended a round. With `isLast`, each node is read only twice.
-    bool add(TargetId id, const MetricsFact &metrics, TimePoint at, const ClusterFile &file, bool isLast);
-    /// Notes an answer to a request of our own, which the node has counted like a user's.
-    void subtract(TargetId id, const QString &handler, const Outcome &outcome);
+    bool add(TargetId id, const MetricsFact &metrics, const NodeRound &round, const ClusterFile &file, bool isLast);
     /// `successors` has the new id of each target.
     void renumber(const std::vector<TargetId> &successors);
 
@@ -49,15 +49,14 @@ public:
 private:
     struct Counters
     {
-        AttemptsByWay attempts;
-        AttemptsByWay own, ownBefore; ///< not yet found in them
+        AttemptsByWay added; ///< since `at`
+        double failed = 0;   ///< since then, in all requests
         QList<UserRequests> timers;
-        std::optional<double> startTime;
         TimePoint at;
         bool isAwaited = false;
     };
 
-    void addToRound(TargetId id, Counters &node, const MetricsFact &metrics, TimePoint at);
+    void addToRound(TargetId id, const Counters &node, TimePoint at);
     void endRound();
 
     std::map<TargetId, Counters> m_nodes;

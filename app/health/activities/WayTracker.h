@@ -58,7 +58,8 @@ struct ActivityRound
     const AccessRound *logged = nullptr; ///< in place of `nodes`
     bool hasOnlyErrors = false;          ///< of the log
     double worked = 0;
-    double presence = 0; ///< attempts that only users who are logged in make
+    double presence = 0;    ///< attempts that only users who are logged in make
+    double otherFailed = 0; ///< requests of no activity
     double seconds = 0;
     TimePoint at;
     TimePoint earliest = TimePoint::max(); ///< the start of the longest of its spans

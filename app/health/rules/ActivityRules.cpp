@@ -21,8 +21,8 @@ std::vector<TargetId> countingNodes(const RuleInput &input, const WayReading &re
     std::vector<TargetId> nodes;
     for (const TargetInput &each : input.targets) {
         const auto &metrics = each.facts->metrics;
-        const bool counts = metrics && !metrics->value.isProfile &&
-                            (metrics->isCurrent || input.now - metrics->at <= RequestHistory::Longest);
+        const bool counts =
+            metrics && !metrics->value.isProfile && (metrics->isCurrent || input.now - metrics->at <= FailuresLast);
         if (servesUsers(*each.settings) && each.settings->product == reading.way->activity->product &&
             (counts || reading.isLogged) &&
             (each.isLive() || each.facts->reachability.kind == Reachability::Kind::Doubtful))
@@ -268,7 +268,7 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
     Symptoms symptoms;
     judgeStreaks(ledger.ways(), ledger.changedAt);
     addSymptoms(input, ledger.ways(), findings, symptoms);
-    if (ledger.log().readAt() >= input.now - RequestHistory::Longest - 2 * input.file->interval) {
+    if (ledger.log().readAt() >= input.now - FailuresLast - 2 * input.file->interval) {
         judgeStreaks(ledger.log().ways(), ledger.changedAt);
         addSymptoms(input, ledger.log().ways(), findings, symptoms);
     }

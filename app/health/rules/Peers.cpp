@@ -181,6 +181,31 @@ static void ruleClock(const RuleInput &input, Findings &findings)
     findings.add(Code::ClockSkew, skewed, evidence);
 }
 
+static std::chrono::nanoseconds lengthOf(const std::vector<ApiRound> &rounds)
+{
+    return rounds.empty() ? std::chrono::nanoseconds(0) : rounds.back().to - rounds.front().from;
+}
+
+/// Of the rounds that ended after that moment.
+static ApiRound sumSince(const std::vector<ApiRound> &rounds, TimePoint since)
+{
+    ApiRound sum;
+    for (const ApiRound &each : rounds) {
+        sum.requests += each.to > since ? each.requests : 0;
+        sum.errors += each.to > since ? each.errors : 0;
+    }
+    return sum;
+}
+
+/// The end of the last round in which many requests failed.
+static std::optional<TimePoint> lastBurstIn(const std::vector<ApiRound> &rounds)
+{
+    const auto burst = std::find_if(rounds.rbegin(), rounds.rend(), [](const ApiRound &each) {
+        return each.errors >= std::max(2.0, 0.05 * each.requests);
+    });
+    return burst == rounds.rend() ? std::nullopt : std::optional(burst->to);
+}
+
 /// The live nodes that can be compared, and the time since which all of them were counted. A node that was restarted a
 /// moment ago would shorten that for everybody, so it is left out while two others remain.
 static std::pair<std::vector<TargetId>, TimePoint> commonStretch(const RuleInput &input,
@@ -190,39 +215,38 @@ static std::pair<std::vector<TargetId>, TimePoint> commonStretch(const RuleInput
     std::chrono::nanoseconds longest{0};
     for (const TargetId id : peers) {
         const TargetInput &target = input.target(id);
-        if (!current(target.facts->metrics) || target.requests->length() <= std::chrono::nanoseconds(0))
+        if (!current(target.facts->metrics) || lengthOf(*target.requests) <= std::chrono::nanoseconds(0))
             continue;
         counted.push_back(id);
-        longest = std::max(longest, target.requests->length());
+        longest = std::max(longest, lengthOf(*target.requests));
     }
     std::vector<TargetId> lasting;
     std::copy_if(counted.begin(), counted.end(), std::back_inserter(lasting),
-                 [&](TargetId id) { return input.target(id).requests->length() * 2 >= longest; });
+                 [&](TargetId id) { return lengthOf(*input.target(id).requests) * 2 >= longest; });
     if (lasting.size() < 2)
         lasting = std::move(counted);
     TimePoint since = TimePoint::min();
     for (const TargetId id : lasting)
-        since = std::max(since, input.target(id).requests->begin());
+        since = std::max(since, input.target(id).requests->front().from);
     return {std::move(lasting), since};
 }
 
 /// When the last burst of errors ended that all these nodes had together, as in an outage of their database. Each fails
 /// another share of its requests then, which says nothing about the node. The earliest time if there was none.
-static TimePoint endOfSharedBurst(const RuleInput &input, std::span<const TargetId> nodes,
-                                  const RequestHistory *proxied)
+static TimePoint endOfSharedBurst(const RuleInput &input, std::span<const TargetId> nodes)
 {
     const Milliseconds together = std::max<Milliseconds>(std::chrono::minutes(1), 2 * input.file->interval);
     TimePoint first = TimePoint::max();
     TimePoint last = TimePoint::min();
     bool isOver = false;
     for (const TargetId id : nodes) {
-        const RequestHistory &requests = *input.target(id).requests;
-        const std::optional<TimePoint> burst = requests.lastBurst(proxied);
+        const std::vector<ApiRound> &requests = *input.target(id).requests;
+        const std::optional<TimePoint> burst = lastBurstIn(requests);
         if (!burst)
             return TimePoint::min();
         first = std::min(first, *burst);
         last = std::max(last, *burst);
-        isOver = isOver || *burst < requests.end();
+        isOver = isOver || *burst < requests.back().to;
     }
     // The next reading has the last of those errors, too few to be a burst.
     return isOver && last - first <= together ? last + input.file->interval * 3 / 2 : TimePoint::min();
@@ -231,16 +255,15 @@ static TimePoint endOfSharedBurst(const RuleInput &input, std::span<const Target
 constexpr double FewestFailures = 5; ///< one or two failed requests mean nothing
 
 /// Leaves out a burst that is over: for a minute, the node has served so many requests that errors would have shown.
-static std::optional<RequestCount> presentCount(const RequestHistory &requests, TimePoint since,
-                                                const RequestHistory *proxied)
+static ApiRound presentCount(const std::vector<ApiRound> &requests, TimePoint since)
 {
-    const std::optional<RequestCount> all = requests.since(since, proxied);
-    const std::optional<TimePoint> burst = all && all->errors > 0 ? requests.lastBurst(proxied) : std::nullopt;
-    if (!all || !burst || *burst <= since || requests.end() - *burst < std::chrono::minutes(1))
+    const ApiRound all = sumSince(requests, since);
+    const std::optional<TimePoint> burst = lastBurstIn(requests);
+    if (!burst || *burst <= since || requests.back().to - *burst < std::chrono::minutes(1))
         return all;
-    const RequestCount after = requests.since(*burst, proxied).value_or(RequestCount());
-    const double rateBefore = (all->errors - after.errors) / std::max(1.0, all->requests - after.requests);
-    return rateBefore * after.requests >= FewestFailures * (after.errors + 1) ? after : *all;
+    const ApiRound after = sumSince(requests, *burst);
+    const double rateBefore = (all.errors - after.errors) / std::max(1.0, all.requests - after.requests);
+    return rateBefore * after.requests >= FewestFailures * (after.errors + 1) ? after : all;
 }
 
 static void ruleErrors(const RuleInput &input, Findings &findings)
@@ -248,17 +271,13 @@ static void ruleErrors(const RuleInput &input, Findings &findings)
     // If the peers have no errors, any multiple of zero is exceeded, so a minimum rate applies.
     constexpr double leastRatio = 0.01;
     constexpr double fewestRequests = 20; // no rate of so few means anything
-    const RequestHistory *proxied = input.file->hasProxy() ? input.target(input.file->proxyId()).requests : nullptr;
     for (const auto &peers : input.peers) {
         const auto [counted, begin] = commonStretch(input, peers);
-        const TimePoint since = std::max(begin, endOfSharedBurst(input, counted, proxied));
-        std::map<TargetId, RequestCount> counts;
+        const TimePoint since = std::max(begin, endOfSharedBurst(input, counted));
+        std::map<TargetId, ApiRound> counts;
         const auto ratios = figuresOf(input, counted, [&](const TargetInput &target) {
-            const std::optional<RequestCount> count = presentCount(*target.requests, since, proxied);
-            if (!count || count->requests < fewestRequests)
-                return std::optional<double>();
-            counts.emplace(target.id, *count);
-            return std::optional(count->errors / count->requests);
+            const ApiRound &count = counts[target.id] = presentCount(*target.requests, since);
+            return count.requests < fewestRequests ? std::nullopt : std::optional(count.errors / count.requests);
         });
         if (ratios.size() < 2)
             continue;

@@ -14,7 +14,7 @@ namespace {
 bool countsRequests(const RuleInput &input, const TargetFacts &facts)
 {
     return facts.traffic && facts.metrics &&
-           (facts.metrics->isCurrent || input.now - facts.metrics->at <= RequestHistory::Longest) &&
+           (facts.metrics->isCurrent || input.now - facts.metrics->at <= FailuresLast) &&
            (!facts.reachability.beganWhileWatched || facts.metrics->at >= facts.reachability.answersSince);
 }
 
@@ -26,6 +26,7 @@ struct FailingNodes
     double usual = 0;  ///< failures that were to be expected
     TimePoint since = TimePoint::max();
     TimePoint readAt = TimePoint::min();
+    bool isOfBacklog = true;
 
     void add(const TargetFacts &facts)
     {
@@ -36,6 +37,7 @@ struct FailingNodes
         usual += facts.traffic->usualShare() * recent.count;
         since = std::min(since, facts.traffic->turnedAt());
         readAt = std::max(readAt, facts.metrics->at);
+        isOfBacklog = isOfBacklog && facts.traffic->isOfBacklog();
     }
 };
 
@@ -63,7 +65,7 @@ void reportFailures(const RuleInput &input, const std::vector<TargetId> &countin
                   {u"requests"_s, sum.count},
                   {u"everywhere"_s, nodes.size() > 1 && nodes.size() == servingNodeCount(*input.file)}},
                  input.target(nodes.front()).settings->product);
-    if (isRoundOpen)
+    if (isRoundOpen || failing.isOfBacklog)
         findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
 }
 

@@ -25,11 +25,11 @@ struct TargetInput
     TargetId id;
     const TargetSettings *settings = nullptr;
     const TargetFacts *facts = nullptr;
-    const MemberView *view = nullptr;         ///< the API's member list; null or not known: no current one
-    const MemberView *gossip = nullptr;       ///< the same for the gossip layer
-    const Member *row = nullptr;              ///< the target's row in a current list: its own, otherwise a live peer's
-    const RequestHistory *requests = nullptr; ///< of the API
-    const Climb *climb = nullptr;             ///< a rise in goroutines to report, if any
+    const MemberView *view = nullptr;   ///< the API's member list; null or not known: no current one
+    const MemberView *gossip = nullptr; ///< the same for the gossip layer
+    const Member *row = nullptr;        ///< the target's row in a current list: its own, otherwise a live peer's
+    const std::vector<ApiRound> *requests = nullptr;
+    const Climb *climb = nullptr; ///< a rise in goroutines to report, if any
     std::span<const TimePoint> plannedRestarts = {};
 
     bool isLive() const { return facts->reachability.isLive(); }

@@ -122,12 +122,15 @@ bool sameToRules(const Outcome &a, const Outcome &b, Milliseconds slow)
 }
 
 /// The part of all requests that failed; zero if unknown. Coarse, only to notice changes.
-double errorRatioOf(const RequestHistory &requests)
+double errorRatioOf(const std::vector<ApiRound> &rounds)
 {
-    if (requests.length() <= std::chrono::nanoseconds(0))
-        return 0;
-    const std::optional<RequestCount> count = requests.since(requests.begin());
-    return count && count->requests > 0 ? count->errors / count->requests : 0;
+    double requests = 0;
+    double errors = 0;
+    for (const ApiRound &each : rounds) {
+        requests += each.requests;
+        errors += each.errors;
+    }
+    return requests > 0 ? errors / requests : 0;
 }
 
 /// Whether the node said last that something it depends on, such as its database, fails.
@@ -226,14 +229,13 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
     }
     if (settings.isProxy && outcome.kind == Outcome::Kind::Unexpected)
         facts.parts[u"proxy"_s].failedAt = outcome.at;
-    // An error of the proxy itself (502 to 504) is in no node's counters.
-    if (outcome.status >= 400 && (!settings.isProxy || outcome.status <= 501))
-        requests.noteOwnError(outcome.at);
+    if (outcome.status >= 400)
+        counters.noteOwnError();
     foldReach(observation, outcome, settings, how, result);
     const bool hadFailedComponent = hasFailedComponent(facts);
     foldFacts(observation, outcome, settings, how, result);
     if (hadFailedComponent && !hasFailedComponent(facts))
-        requests.clear(); // the errors so far were those of the component
+        forgetErrors();
     result.isRelevant = notePartUses(facts, observation) || result.isRelevant;
     judgeOrigin(result);
     foldDrain();
@@ -498,24 +500,39 @@ void TargetTracker::foldTrend(const MetricsFact &metrics, const Outcome &outcome
         result.isRelevant = true;
 }
 
+void TargetTracker::forgetErrors()
+{
+    requests.clear();
+    m_skipsRound = true;
+}
+
+void TargetTracker::foldRequests(const std::optional<NodeRound> &round)
+{
+    constexpr std::size_t MostRounds = 63; // enough for readings every five seconds
+    if (std::exchange(m_skipsRound, false) || !round || !round->api)
+        return requests.clear();
+    requests.push_back({round->from, round->to, round->api->count, round->api->failed});
+    while (requests.front().to <= round->to - FailuresLast || requests.size() > MostRounds)
+        requests.erase(requests.begin());
+}
+
 void TargetTracker::foldMetrics(const MetricsFact &metrics, const Outcome &outcome, const Rules &rules,
                                 FoldResult &result)
 {
     foldTrend(metrics, outcome, rules, result);
-    const auto before = std::exchange(facts.traffic, UserTraffic::after(facts.traffic.get(), metrics, outcome.at));
+    result.round = counters.take(metrics, outcome.at);
+    const auto before = std::exchange(
+        facts.traffic, result.round ? UserTraffic::after(facts.traffic.get(), metrics, *result.round) : nullptr);
     if ((before && before->isHigh()) || (facts.traffic && facts.traffic->isHigh()))
         result.isRelevant = true;
-    if (before && before->isHigh() && before->recent().failed >= UserTraffic::FewestRequests && facts.traffic &&
+    if (before && before->isHigh() && before->failedWhileHigh() >= UserTraffic::FewestRequests / 2 && facts.traffic &&
         !facts.traffic->isHigh())
-        requests.clear(); // the errors so far were those of an outage that is over
+        forgetErrors(); // the errors so far were those of an outage that is over
     if ((before && before->flood().lasts(outcome.at)) || (facts.traffic && facts.traffic->flood().lasts(outcome.at))) {
         result.isRelevant = true;
-        requests.clear(); // the errors so far were those of the flood
+        forgetErrors(); // the errors so far were those of the flood
     }
-    if (metrics.httpRequests && metrics.httpErrors)
-        requests.add(outcome.at, {*metrics.httpRequests, *metrics.httpErrors}, metrics.startTime);
-    else
-        requests.clear();
+    foldRequests(result.round);
     // Crossing the threshold always counts as a change, however small the step.
     const auto threshold = goroutineThresholdOf(facts, rules);
     const bool isCrossing = threshold && m_seenGoroutines && metrics.goroutines &&

@@ -6,7 +6,7 @@
 #include "cluster/ClusterFile.h"
 #include "health/state/TargetFacts.h"
 #include "health/tracking/Climb.h"
-#include "health/tracking/RequestHistory.h"
+#include "health/tracking/CounterReader.h"
 
 #include <functional>
 #include <optional>
@@ -34,6 +34,7 @@ struct FoldResult
     bool isNewHostname = false;        ///< TargetFacts::hostname has changed
     std::optional<TimePoint> askAgain; ///< when to repeat the failed probe
     bool isPlainWanted = false;        ///< the thorough health check hangs, and maybe the node does
+    std::optional<NodeRound> round;    ///< that a reading of the counters has ended
 };
 
 /// The facts of one target, with the state needed to fold observations into them: earlier counters, counted attempts.
@@ -41,7 +42,8 @@ class TargetTracker
 {
 public:
     TargetFacts facts;
-    RequestHistory requests;                ///< of the API; without readings for nodes that do not count them
+    CounterReader counters;
+    std::vector<ApiRound> requests;         ///< of the last minutes, without a gap; oldest first
     Boxed<GoroutineTracker> goroutines;     ///< only for nodes that report them
     std::vector<TimePoint> plannedRestarts; ///< Restart::at of those during planned work
 
@@ -50,6 +52,8 @@ public:
     void noteOwnRow(const Member &row);
     /// Discards earlier failures.
     void forgetFailures();
+    /// Its API errors so far, and those of the round that is running, have a known cause that is gone.
+    void forgetErrors();
     /// Discards everything that the ended probes have yielded, because nothing would ever correct it.
     void endProbes(const std::function<bool(const QString &probe)> &isEnded);
     /// Makes the current values the reference for detecting later changes.
@@ -81,6 +85,7 @@ private:
     void judgeOrigin(FoldResult &result);
     void loseGossipList(const QString &probe, FoldResult &result);
     void foldMetrics(const MetricsFact &metrics, const Outcome &outcome, const Rules &rules, FoldResult &result);
+    void foldRequests(const std::optional<NodeRound> &round);
     void foldTrend(const MetricsFact &metrics, const Outcome &outcome, const Rules &rules, FoldResult &result);
 
     /// Looks for signs that the process was restarted.
@@ -92,6 +97,7 @@ private:
     TimePoint m_countedAt;                 ///< time of the last counted failure
     std::optional<TimePoint> m_askAgainAt; ///< already requested
     bool m_hadFailure = false;             ///< since the last contact through the primary probe
+    bool m_skipsRound = false;
     // Values at the last evaluate().
     std::optional<double> m_seenGoroutines;
     double m_seenRatio = 0; ///< of errors

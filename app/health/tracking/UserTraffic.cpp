@@ -7,17 +7,14 @@ namespace rollcall {
 
 namespace {
 
-/// After so long without requests or readings, earlier failures say nothing about now.
-constexpr std::chrono::minutes FailuresLast{5};
-
-UserRequests totalOf(const QList<UserRequests> &counters)
+/// Whether its failed requests had waited for so long that most were made before it began.
+bool hasOnlyBacklog(const NodeRound &round)
 {
-    UserRequests total;
-    for (const UserRequests &each : counters) {
-        total.count += each.count;
-        total.failed += each.failed;
-    }
-    return total;
+    Attempts all;
+    for (const Attempts &each : round.attempts)
+        all += each;
+    return all.failedSeconds >
+           all.failed() * std::max(5.0, std::chrono::duration<double>(round.to - round.from).count() / 2);
 }
 
 template <class Measure>
@@ -30,30 +27,28 @@ void keepLargest(std::vector<UserRequests> &endpoints, Measure measure)
 } // namespace
 
 std::shared_ptr<const UserTraffic> UserTraffic::after(const UserTraffic *before, const MetricsFact &metrics,
-                                                      TimePoint at)
+                                                      const NodeRound &round)
 {
     if (metrics.users.isEmpty())
         return nullptr;
     const auto traffic = std::make_shared<UserTraffic>();
-    const UserRequests now = totalOf(metrics.users);
+    const TimePoint at = round.to;
+    const double seconds = std::chrono::duration<double>(at - round.from).count();
     traffic->m_usedAt = at;
     if (!before) {
-        traffic->learn(now.count, now.failed);
-    } else if (const UserRequests last = totalOf(before->m_counters);
-               before->m_startTime != metrics.startTime || now.count < last.count || now.failed < last.failed ||
-               at - before->m_at > 3 * FailuresLast) {
+        const UserRequests total = totalOf(metrics.users);
+        traffic->learn(total.count, total.failed);
+    } else if (!round.isContinued || at - round.from > 3 * FailuresLast) {
         traffic->m_usual = before->m_usual;
     } else {
         *traffic = *before;
-        if (at > before->m_at)
-            traffic->m_perSecond = (now.count - last.count) / std::chrono::duration<double>(at - before->m_at).count();
-        // Some products count a request when it arrives, and its failure later.
-        const double failed = now.failed - last.failed;
-        traffic->add({at, std::max(now.count - last.count, failed), failed});
+        if (seconds > 0)
+            traffic->m_perSecond = round.users.count / seconds;
+        traffic->add(round);
         if (traffic->m_isHigh != before->m_isHigh)
             traffic->m_turnedAt = at;
-        if (now.count > last.count) {
-            traffic->rankEndpoints(metrics.users);
+        if (round.users.count > 0) {
+            traffic->rankEndpoints(round);
             traffic->m_usedAt = at;
         }
     }
@@ -61,13 +56,7 @@ std::shared_ptr<const UserTraffic> UserTraffic::after(const UserTraffic *before,
         traffic->m_quietAt = at;
     traffic->m_flood.add(metrics.users, traffic->m_usedAt == at ? traffic->m_slowest : std::vector<UserRequests>(), at);
     keepLargest(traffic->m_slowest, [](const UserRequests &each) { return each.seconds / each.count; });
-    traffic->m_cpuSeconds = metrics.series.value(QStringLiteral("cpu_seconds_total"));
-    traffic->m_cores.reset();
-    if (before && before->m_cpuSeconds > 0 && traffic->m_cpuSeconds >= before->m_cpuSeconds && at > before->m_at)
-        traffic->m_cores =
-            (traffic->m_cpuSeconds - before->m_cpuSeconds) / std::chrono::duration<double>(at - before->m_at).count();
-    traffic->m_counters = metrics.users;
-    traffic->m_startTime = metrics.startTime;
+    traffic->m_cores = round.cpuSeconds && seconds > 0 ? std::optional(*round.cpuSeconds / seconds) : std::nullopt;
     traffic->m_at = at;
     return traffic;
 }
@@ -86,56 +75,55 @@ void UserTraffic::learn(double count, double failed)
     m_usual.failed = (m_usual.failed + failed) * scale;
 }
 
-void UserTraffic::add(Stretch stretch)
+void UserTraffic::dropOldest()
+{
+    const Stretch &first = m_stretches.front();
+    m_recent.count -= first.count;
+    m_recent.failed -= first.failed;
+    if (first.isUsual)
+        learn(first.count, first.failed);
+    m_stretches.erase(m_stretches.begin());
+}
+
+void UserTraffic::add(const NodeRound &round)
 {
     constexpr double Enough = 2 * FewestRequests;
-    if (stretch.count > 0)
-        m_stretches.push_back(stretch);
-    m_recent.count += stretch.count;
-    m_recent.failed += stretch.failed;
-    // Failures end when enough requests have succeeded, not when users give up.
-    const TimePoint oldest = stretch.end - (m_isHigh ? FailuresLast : std::chrono::minutes(1));
-    while (!m_stretches.empty()) {
-        const Stretch &first = m_stretches.front();
-        if (first.end >= oldest && m_recent.count - first.count < Enough)
-            break;
-        m_recent.count -= first.count;
-        m_recent.failed -= first.failed;
-        if (first.isUsual)
-            learn(first.count, first.failed);
-        m_stretches.erase(m_stretches.begin());
+    constexpr double SurelySeen = 5;
+    const UserRequests &added = round.users;
+    const bool wasHigh = m_isHigh;
+    // The fault is over if a round had none of the failures that it would surely have caused.
+    if (wasHigh && added.failed == 0 && added.count * m_recent.failed >= SurelySeen * m_recent.count) {
+        while (!m_stretches.empty())
+            dropOldest();
     }
+    if (added.count > 0)
+        m_stretches.push_back({round.to, added.count, added.failed});
+    m_recent.count += added.count;
+    m_recent.failed += added.failed;
+    // Failures end when enough requests have succeeded, not when users give up.
+    const TimePoint oldest = round.to - (wasHigh ? FailuresLast : std::chrono::minutes(1));
+    while (!m_stretches.empty() &&
+           (m_stretches.front().end < oldest || m_recent.count - m_stretches.front().count >= Enough))
+        dropOldest();
     const double share = m_recent.count > 0 ? m_recent.failed / m_recent.count : 0;
     const double limit = std::clamp(3 * usualShare(), 0.05, 0.25);
-    m_isHigh = m_recent.failed >= 2 && share >= (m_isHigh ? limit * 2 / 3 : limit);
+    m_isHigh = m_recent.failed >= 2 && share >= (wasHigh ? limit * 2 / 3 : limit);
     m_isSevere = m_isHigh && share >= (m_isSevere ? 0.3 : 0.5);
-    if (m_isHigh && stretch.count > 0)
+    m_isOfBacklog = m_isHigh && (wasHigh ? m_isOfBacklog && added.failed == 0 : hasOnlyBacklog(round));
+    m_failedWhileHigh = wasHigh ? m_failedWhileHigh + added.failed : m_recent.failed;
+    if (m_isHigh && added.count > 0)
         m_stretches.back().isUsual = false;
 }
 
-void UserTraffic::rankEndpoints(const QList<UserRequests> &counters)
+void UserTraffic::rankEndpoints(const NodeRound &round)
 {
     m_failing.clear();
     m_slowest.clear();
-    // The order stays, and an endpoint appears with its first request.
-    auto known = m_counters.cbegin();
-    for (UserRequests added : counters) {
-        if (known != m_counters.cend() && known->endpoint == added.endpoint) {
-            added.count -= known->count;
-            added.failed -= known->failed;
-            added.seconds -= known->seconds;
-            ++known;
-        }
-        if (added.endpoint.isEmpty() || added.count <= 0)
-            continue;
-        if (added.failed > 0)
-            m_failing.push_back(added);
-        if (added.seconds > added.count)
-            m_slowest.push_back(added);
-    }
-    if (known != m_counters.cend()) { // the two readings cannot be compared
-        m_failing.clear();
-        m_slowest.clear();
+    for (const UserRequests &each : round.endpoints) {
+        if (each.failed > 0)
+            m_failing.push_back(each);
+        if (each.seconds > each.count)
+            m_slowest.push_back(each);
     }
     keepLargest(m_failing, &UserRequests::failed);
 }

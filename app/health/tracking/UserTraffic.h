@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/tracking/CounterReader.h"
 #include "health/tracking/RequestFlood.h"
 #include <memory>
 #include <vector>
@@ -15,9 +16,10 @@ public:
     /// Fewer requests give no rate.
     static constexpr double FewestRequests = 20;
 
-    /// Adds a reading to `before`, which may be null. Null if the metrics do not count users' requests.
+    /// Adds the round that a reading ended to `before`, which may be null. Null if the metrics do not count users'
+    /// requests.
     static std::shared_ptr<const UserTraffic> after(const UserTraffic *before, const MetricsFact &metrics,
-                                                    TimePoint at);
+                                                    const NodeRound &round);
 
     /// The shortest recent stretch that has enough requests for a rate; on a quiet node, the last minute.
     const UserRequests &recent() const { return m_recent; }
@@ -28,7 +30,11 @@ public:
     TimePoint::duration idleFor() const { return m_at - m_usedAt; }
     /// Whether a share well above the usual one fails, however few requests that are.
     bool isHigh() const { return m_isHigh; }
-    /// When that last changed.
+    /// Whether that rests only on requests that hung, and so may have met a fault that is over.
+    bool isOfBacklog() const { return m_isOfBacklog; }
+    /// The requests that have failed since it last became high.
+    double failedWhileHigh() const { return m_failedWhileHigh; }
+    /// When it last became high, or ceased to be.
     TimePoint turnedAt() const { return m_turnedAt; }
     /// Whether half of them failed, and not much less since.
     bool isSevere() const { return m_isSevere; }
@@ -50,14 +56,13 @@ private:
         bool isUsual = true;
     };
 
-    void add(Stretch stretch);
+    void add(const NodeRound &round);
+    void dropOldest();
     void learn(double count, double failed);
-    void rankEndpoints(const QList<UserRequests> &counters);
+    void rankEndpoints(const NodeRound &round);
 
-    QList<UserRequests> m_counters;
-    std::optional<double> m_startTime;
     std::optional<double> m_cores;
-    double m_cpuSeconds = 0;
+    double m_failedWhileHigh = 0;
     TimePoint m_at;
     TimePoint m_quietAt;
     TimePoint m_usedAt;
@@ -70,6 +75,7 @@ private:
     RequestFlood m_flood;
     bool m_isHigh = false;
     bool m_isSevere = false;
+    bool m_isOfBacklog = false;
     std::optional<double> m_perSecond;
 };
 

@@ -46,7 +46,7 @@ const AccessRoutes::Route *AccessTally::routeOf(const AccessEntry &entry) const
     return below < 0 ? route : m_routes.find(entry.method, path.sliced(below));
 }
 
-LoggedAttempts &AccessTally::countsFor(int way, qint64 at)
+AccessRound &AccessTally::roundAt(qint64 at)
 {
     // Some proxies log when a request began, so times may go back a little.
     if (m_rounds.empty() || at - m_rounds.back().from >= m_longestRound || m_rounds.back().from - at > FailureMemory) {
@@ -56,7 +56,7 @@ LoggedAttempts &AccessTally::countsFor(int way, qint64 at)
         m_rounds.push_back({at, at});
     }
     m_rounds.back().to = std::max(m_rounds.back().to, at);
-    return m_rounds.back().ways[way];
+    return m_rounds.back();
 }
 
 void AccessTally::add(const AccessEntry &entry)
@@ -65,15 +65,29 @@ void AccessTally::add(const AccessEntry &entry)
     // The proxy sends a client on to HTTPS, tires of waiting for it, or hangs up on it.
     const bool isOfDoor = status < 200 || status == 301 || status == 308 || status == 408 || status == 444;
     const bool isNoAttempt = entry.isGivenUp ? entry.seconds > 0 && entry.seconds < PatientSeconds : isOfDoor;
-    const AccessRoutes::Route *route = entry.isOwn || isNoAttempt ? nullptr : routeOf(entry);
-    if (!route)
+    if (entry.isOwn || isNoAttempt)
         return;
-    ++m_entries;
+    const AccessRoutes::Route *route = routeOf(entry);
     const std::size_t client = qHash(entry.agent, qHash(entry.client, m_salt));
+    if (!route)
+        return addOther(entry, client);
+    ++m_entries;
     const bool hasWorked =
         route->success > 0 ? status == route->success
                            : status == 304 || status < (activityWays()[std::size_t(route->way)].redirects ? 400 : 300);
     hasWorked && !entry.isGivenUp ? addSuccess(route->way, entry, client) : addFailure(route->way, entry, client);
+}
+
+/// Most of a real client's requests belong to no activity. They raise no alarm, but an incident counts them.
+void AccessTally::addOther(const AccessEntry &entry, std::size_t client)
+{
+    const int status = entry.status;
+    const bool isBroken = entry.isGivenUp || (status >= 500 && status != 501);
+    const bool isRefused = status == 401 || status == 403 || status == 429;
+    if ((isBroken || isRefused) && (m_clients.contains(client) || (isBroken && m_clients.isEmpty()))) {
+        Attempts &other = roundAt(entry.at).other;
+        ++(isBroken ? other.broken : other.refused);
+    }
 }
 
 void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t client)
@@ -81,7 +95,9 @@ void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t clie
     const ActivityWay &tried = activityWays()[std::size_t(way)];
     if (entry.status == 302 && !tried.isPublic && !m_clients.contains(client))
         return; // anybody is sent to the sign-in page
-    LoggedAttempts &counts = countsFor(way, entry.at);
+    AccessRound &round = roundAt(entry.at);
+    round.servedFrom = round.servedFrom > 0 ? round.servedFrom : entry.at;
+    LoggedAttempts &counts = round.ways[way];
     counts.attempts += {.worked = 1, .quick = entry.seconds <= 1 ? 1.0 : 0.0, .seconds = entry.seconds};
     counts.lastBroken = counts.lastRefused = counts.lastGivenUp = counts.lastExpired = 0;
     WayState &state = m_ways[way];
@@ -122,7 +138,9 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
     const bool isExpired = status == 401 && !tried.isPublic;
     if (isExpired && hasOnlyItsSessionExpired(client))
         return;
-    LoggedAttempts &counts = countsFor(way, entry.at);
+    AccessRound &round = roundAt(entry.at);
+    round.servedFrom = isOfSilentNode(status) ? 0 : round.servedFrom;
+    LoggedAttempts &counts = round.ways[way];
     WayState &state = m_ways[way];
     counts.status = status;
     counts.lastExpired += isExpired ? 1 : 0;

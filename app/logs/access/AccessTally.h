@@ -41,7 +41,8 @@ private:
     };
 
     const AccessRoutes::Route *routeOf(const AccessEntry &entry) const;
-    LoggedAttempts &countsFor(int way, qint64 at);
+    AccessRound &roundAt(qint64 at);
+    void addOther(const AccessEntry &entry, std::size_t client);
     void addSuccess(int way, const AccessEntry &entry, std::size_t client);
     void addFailure(int way, const AccessEntry &entry, std::size_t client);
     bool hasOnlyItsSessionExpired(std::size_t client);

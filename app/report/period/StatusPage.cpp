@@ -80,7 +80,9 @@ ReportWriter::Cell activityWord(const StatusPage &page, const std::vector<Activi
     if (page.present && page.present->slow.contains(activity->id))
         return {u"slow"_s, u"warning"_s};
     const auto state = std::ranges::find(states, activity, &ActivityState::type);
-    if (page.present && state != states.end() && state->level == ActivityState::Level::Ok)
+    // Without its database, a server may still answer a search: with no results.
+    if (page.present && state != states.end() && state->level == ActivityState::Level::Ok &&
+        userImpactOf(*page.state).lacking.isEmpty())
         return {u"working"_s, u"ok"_s};
     return {u"not known right now"_s, u"unknown"_s};
 }

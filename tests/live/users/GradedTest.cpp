@@ -42,6 +42,8 @@ public:
         }
         faults == Faults::Follow ? m_site.run(2min) : m_site.runUntilCalm();
         gradeStatements();
+        if (witness == UsedSite::withAccessLog)
+            gradeCount();
         if (faults == Faults::Follow) {
             gradeCauses();
         } else {
@@ -246,6 +248,20 @@ private:
             kept += Statements::has(m_said, fault.words) ? 1 : 0;
             ++applied;
         }
+    }
+
+    /// No log has the requests that a stopped proxy refuses.
+    void gradeCount()
+    {
+        const qint64 truth = m_site.users->failures();
+        if (truth < 20 || !m_blind.empty() ||
+            std::ranges::count(m_statements.faults(), u"proxy-stops"_s, &Statements::Fault::name) > 0)
+            return;
+        qint64 said = 0;
+        for (const QJsonObject &each : m_site.incidents())
+            said += each[u"failedRequests"].toInteger();
+        grade("failed requests are right within a tenth", 10 * std::abs(said - truth) <= truth,
+              u"true %1, said %2"_s.arg(truth).arg(said));
     }
 
     void gradeOutages()

@@ -115,5 +115,19 @@ TEST(RealServers, EachFaultIsOneIncidentOfItsTrueLength)
     }
 }
 
+TEST(RealServers, FailedRequestsAreCountedAsTheirClientsDid)
+{
+    // These watches did not record the requests of no activity: 6 of the 28 and 6 of the 30 that failed.
+    for (const auto &[name, failed] :
+         {std::pair(u"role-no-post"_s, 67), {u"proxy-deny"_s, 22}, {u"proxy-limit"_s, 24}}) {
+        const QTemporaryDir folder;
+        unpackOutage(name, folder);
+        VirtualCommand report({u"report"_s, folder.filePath(name), u"--period"_s, u"12h"_s, u"--json"_s});
+        ASSERT_EQ(report.status(), 0);
+        EXPECT_NEAR(report.json().value(u"incidents")[0][u"failedRequests"].toInt(), failed, failed / 10.0)
+            << qPrintable(name);
+    }
+}
+
 } // namespace
 } // namespace rollcall::test

@@ -44,6 +44,7 @@ public:
 
     QStringList avoided;       ///< activities that nobody tries
     bool areLockedOut = false; ///< by something in front of the proxy
+    unsigned otherPercent = 0; ///< of their requests belong to no activity
     std::vector<Attempt> log;
     QFile accessLog;                ///< gets the lines that nginx would write by default
     std::map<QString, int> atProxy; ///< by activity, a status with which the proxy answers itself
@@ -93,6 +94,7 @@ private:
         const QByteArray channel = "epx4cth8zfdfjm9wty7npqibre";
         const std::map<QByteArray, std::pair<QByteArray, QByteArray>> requests{
             {"read", {"channels/" + channel + "/posts?per_page=1", {}}},
+            {"other", {"users/me", {}}},
             {"post", {"posts", R"({"message":"hello","channel_id":")" + channel + "\"}"}},
             {"login", {"users/login", R"({"login_id":"admin","password":")" + m_token + "\"}"}},
             {"upload", {"files", "--x\r\nContent-Disposition: form-data; name=\"files\"\r\n\r\nhello\r\n--x--\r\n"}}};
@@ -119,10 +121,11 @@ private:
     void act(User &user)
     {
         const auto choice = m_random() % 100;
-        const QString activity = QString::fromLatin1(choice < 35   ? "read"
-                                                     : choice < 70 ? "post"
-                                                     : choice < 85 ? "login"
-                                                                   : "upload");
+        const QString activity = QString::fromLatin1(otherPercent > 0 && m_random() % 100 < otherPercent ? "other"
+                                                     : choice < 35                                       ? "read"
+                                                     : choice < 70                                       ? "post"
+                                                     : choice < 85                                       ? "login"
+                                                                                                         : "upload");
         const qint64 at = m_clock.utc().toMSecsSinceEpoch();
         if (areLockedOut)
             log.push_back({at, activity, false});

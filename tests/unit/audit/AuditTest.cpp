@@ -319,9 +319,11 @@ TEST(Audit, TheServersOwnCpuTimeCountsBeforeTheLoadOfItsHost)
         MetricsFact &metrics = node->facts.metrics->value;
         metrics.users.resize(1);
         metrics.series.insert({{u"cpu_cores"_s, 2}, {u"cpu_seconds_total"_s, 100}});
-        const auto before = UserTraffic::after(nullptr, metrics, state.at - std::chrono::seconds(10));
+        CounterReader reader;
+        const auto before =
+            UserTraffic::after(nullptr, metrics, reader.take(metrics, state.at - std::chrono::seconds(10)).value());
         metrics.series.insert(u"cpu_seconds_total"_s, 108);
-        node->facts.traffic = UserTraffic::after(before.get(), metrics, state.at);
+        node->facts.traffic = UserTraffic::after(before.get(), metrics, reader.take(metrics, state.at).value());
         target = node;
     }
     const auto capacityAfter = [&](int seconds) {

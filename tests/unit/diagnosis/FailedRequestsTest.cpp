@@ -105,6 +105,17 @@ TEST_F(FailedRequests, ThoseOfAStartAreNoRate)
     EXPECT_EQ(bench.findings(), QStringList());
 }
 
+TEST_F(FailedRequests, TheyEndWithTheFirstRoundThatWouldHaveHadSome)
+{
+    round(1000);
+    round(20, {18, 18, 18});
+    round(20, {18, 18, 18});
+    round(3);
+    EXPECT_EQ(bench.findings(), QStringList{u"critical errors.high app1,app2,app3"_s});
+    round(10);
+    EXPECT_EQ(bench.findings(), QStringList());
+}
+
 TEST_F(FailedRequests, TheyDoNotEndBecauseRequestsOrMetricsStop)
 {
     round(1000);
@@ -130,9 +141,10 @@ TEST_F(FailedRequests, TheEndpointsAreRankedByWhatWasAdded)
 {
     MetricsFact metrics;
     metrics.users = {{u"createPost"_s, 100, 0, 1}, {u"login"_s, 100, 50, 900}};
-    const auto first = UserTraffic::after(nullptr, metrics, bench.now());
+    CounterReader reader;
+    const auto first = UserTraffic::after(nullptr, metrics, reader.take(metrics, bench.now()).value());
     metrics.users = {{u"createPost"_s, 110, 10, 301}, {u"getPosts"_s, 20, 20, 2}, {u"login"_s, 110, 50, 901}};
-    const auto second = UserTraffic::after(first.get(), metrics, bench.now() + 15s);
+    const auto second = UserTraffic::after(first.get(), metrics, reader.take(metrics, bench.now() + 15s).value());
     const UserRequests posting{u"createPost"_s, 10, 10, 300};
     EXPECT_EQ(second->failing(), (std::vector{metrics.users.at(1), posting}));
     EXPECT_EQ(second->slowest(), std::vector{posting});

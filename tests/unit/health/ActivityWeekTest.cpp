@@ -120,7 +120,8 @@ private:
             use(node.attempts, habit, isCold ? 3 : 1, step == 0 ? 0.3 : 0.0005, isCold ? 10 : 1);
         if (m_now < m_guessesEnd && (m_guessedNode == index || m_guessedNode > 2))
             countAttempts(node.attempts, "login", "401", RequestFigure::Count, draw(m_guesses));
-        m_ledger.add(TargetId{int(index)}, node, TimePoint(m_now + 5s * int(index)), m_file, false);
+        if (const auto round = m_readers[index].take(node, TimePoint(m_now + 5s * int(index))))
+            m_ledger.add(TargetId{int(index)}, node, *round, m_file, false);
     }
 
     int m_users;
@@ -128,6 +129,7 @@ private:
     ClusterFile m_file;
     ActivityLedger m_ledger;
     std::array<MetricsFact, 3> m_nodes;
+    std::array<CounterReader, 3> m_readers;
     std::chrono::seconds m_now{0}, m_guessesEnd{0}, m_restartAt = -1h;
     double m_guesses = 0;
     std::size_t m_guessedNode = 0; ///< beyond the last: all

@@ -52,11 +52,14 @@ TEST(Account, ARealLockIsToldInThePastWithTheTotalOfTheNodesCounters)
     EXPECT_TRUE(accountRowOf(lock).title.startsWith(u"Users cannot post"));
     lock.incident.closedAt = lock.knownUntil;
     EXPECT_EQ(realLock().cases().size(), 1U) << "it showed on the replica first";
+    std::erase_if(lock.series.lines, [](const SeriesLine &line) { return line.key.metric != figures::UsersErrors; });
+    // The last reading begins a round that the recording does not finish.
+    std::ranges::max_element(lock.series.lines, {}, [](const SeriesLine &line) {
+        return line.points.back().at;
+    })->points.pop_back();
     double counted = 0;
-    for (const SeriesLine &line : lock.series.lines) {
-        if (line.key.metric == figures::UsersErrors)
-            counted += line.points.back().maximum - line.points.front().maximum;
-    }
+    for (const SeriesLine &line : lock.series.lines)
+        counted += line.points.back().maximum - line.points.front().maximum;
     const Account account = accountOf(lock);
     EXPECT_EQ(account.row.title.toStdString(), "Users could not post: a lock on db1") << toldOf(account);
     EXPECT_EQ(account.row.failedRequests, qint64(counted));
