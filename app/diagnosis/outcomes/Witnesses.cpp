@@ -107,14 +107,20 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
     double worked = 0;
     double turnedAway = 0; // for lack of a node
     Attempts other;
-    if (isLog == state.activities->isLogNearest)
-        other = round.other - (before ? before->other : Attempts());
+    bool countsOthers = isLog == state.activities->isLogNearest;
     for (const WayReading &each : round.ways) {
-        if (std::ranges::find(state.activities->ways, each.way, &WayReading::way)->isLogged != each.isLogged)
-            continue;
         const QString &id = each.way->activity->id;
         const WayReading *known = before ? before->find(each.way) : nullptr;
         Attempts added = known ? each.total - known->total : each.total;
+        if (std::ranges::find(state.activities->ways, each.way, &WayReading::way)->isLogged != each.isLogged) {
+            // No node counts what the proxy could not pass on.
+            if ((each.status == 502 || each.status == 503) && added.broken > 0) {
+                (m_awayAt >= from ? turnedAway : other.broken) += added.broken;
+                worked += added.worked;
+                countsOthers = true;
+            }
+            continue;
+        }
         double givenUp = std::max(0.0, each.givenUp - (known ? known->givenUp : 0));
         if (each.way->isUnproven && std::exchange(added.worked, 0) > 0 && !m_unproven.contains(id))
             m_unproven[id] = utcMsOf(state, from);
@@ -153,6 +159,8 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
             outcome.worked + outcome.lost() < 6)
             m_outcomes.push_back({outcome.subject, outcome.witness, outcome.to, outcome.to, 1});
     }
+    if (countsOthers)
+        other += round.other - (before ? before->other : Attempts());
     if (other.failed() > 0)
         m_outcomes.push_back(
             {UserOutcome::Other, witness, utcMsOf(state, from), until, 0, other.broken, other.refused});

@@ -154,19 +154,22 @@ void ImpactMeter::noteOutcomes(const ClusterState &state)
     for (const UserOutcome &outcome : m_witnesses->take(state)) {
         if (outcome.isOfRequests() && outcome.witness != UserOutcome::Witness::Log)
             m_impact.failedOfUsers += qint64(std::min(outcome.failed, 1e9));
-        if (outcome.subject != UserOutcome::Service || !state.file->hasProxy() || outcome.refused > 0)
+        const bool isOwn = outcome.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::Probe;
+        if (!state.file->hasProxy() || (isOwn && outcome.refused > 0))
             continue;
+        UserOutcome dated = outcome;
         // The gap of an earlier procedure, or of this one before it was resumed, goes on.
-        if (m_runs.all().empty() && m_impact.failingSince > 0 && outcome.lost() > 0)
-            m_runs.add({outcome.subject, UserOutcome::Witness::Probe, std::min(m_impact.failingSince, outcome.from),
-                        outcome.to, 0, 1},
-                       state.file->interval.count());
-        m_runs.add(outcome, state.file->interval.count());
-        if (outcome.worked > 0 && outcome.witness == UserOutcome::Witness::Probe)
+        if (isOwn && outcome.lost() > 0 && m_impact.failingSince > 0 &&
+            std::ranges::count(m_runs.all(), outcome.subject, &FailureRun::subject) == 0)
+            dated.from = std::min(m_impact.failingSince, outcome.from);
+        m_runs.add(dated, state.file->interval.count());
+        if (isOwn && outcome.worked > 0)
             m_impact.failingSince = 0;
     }
     m_impact.longestGap = m_earlierGap;
     for (const FailureRun &run : m_runs.all()) {
+        if (run.subject != UserOutcome::Service)
+            continue;
         m_impact.longestGap = std::max(m_impact.longestGap, Milliseconds(std::max(run.to, run.endedAt) - run.from));
         m_impact.failingSince = run.isOpen() ? run.from : 0;
     }

@@ -65,7 +65,7 @@ private:
     Impact m_impact;
     Milliseconds m_earlierGap; ///< the longest that `m_runs` does not have
     std::optional<Witnesses> m_witnesses;
-    FailureRuns m_runs; ///< of the service
+    FailureRuns m_runs;
     QDateTime m_lastGood;
     std::optional<Outage> m_outage;
     std::optional<std::pair<qint64, qint64>> m_counted; ///< the proxy's requests and failures in the last state

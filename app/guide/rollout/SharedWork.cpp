@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/SharedWork.h"
 
+#include "base/Utc.h"
 #include "cluster/ClusterDigest.h"
 #include "cluster/ClusterFile.h"
 #include "guide/rollout/OngoingWork.h"
@@ -79,7 +80,7 @@ std::vector<SharedWork> SharedWork::abandoned(const ClusterFile &file, const QSt
     for (const QFileInfo &each : QDir(folder).entryInfoList({clusterDigest(file) + u"*.lease"_s}, QDir::Files)) {
         const QJsonObject lease = contentOfLease(each.filePath());
         if (const qint64 until = lease[u"until"].toInteger(); until > 0 && until <= now.toSecsSinceEpoch())
-            all.emplace_back(from(lease)).lapsedAt = QDateTime::fromSecsSinceEpoch(until, now.timeZone());
+            all.emplace_back(from(lease)).lapsedAt = QDateTime::fromSecsSinceEpoch(until, Utc);
     }
     return all;
 }

@@ -5,12 +5,14 @@
 #include "alerts/AlertText.h"
 #include "cluster/RuleSettings.h"
 #include "guide/procedure/GuideText.h"
+#include "guide/rollout/Impact.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/SharedWork.h"
 #include "report/Account.h"
 #include "report/IncidentCharts.h"
 #include "report/IncidentSource.h"
 #include "support/WaitFor.h"
+#include "watch/replay/Replay.h"
 
 #include <gmock/gmock.h>
 
@@ -72,6 +74,35 @@ TEST(CountedOnce, RequestsOfNoActivityCountToo)
         ASSERT_EQ(site.incidents().size(), 1) << qPrintable(fault);
         EXPECT_NEAR(site.incidents()[0][u"failedRequests"].toInt(), truth, truth / 10) << qPrintable(fault);
     }
+}
+
+TEST(CountedOnce, AnOutageAndTheGuidesGapEndWithTheFirstSuccessOfAUser)
+{
+    std::vector<double> gaps;
+    for (const Milliseconds length : {63s, 70s}) {
+        UsedSite site(UsedSite::Busy, 1, UsedSite::withAccessLog);
+        const QString recording = site.path() + u".recording"_s;
+        qint64 mended = 0;
+        {
+            const VirtualCommand watch(site, site.http,
+                                       {u"watch"_s, site.path(), u"--trust"_s, u"--record"_s, recording});
+            site.run(40s);
+            site.suffer(u"proxy-502"_s, length);
+            mended = site.now();
+            site.run(1min);
+        }
+        EXPECT_NEAR(double(timeIn(site.incidents().at(0)[u"lastSeenAt"]) - mended), 0, 2000);
+        const auto replay = Replay::open(recording);
+        ImpactMeter meter;
+        while (replay.value()->next().value())
+            meter.observe(*replay.value()->state());
+        // It begins with the first failure that was seen.
+        EXPECT_NEAR(gaps.emplace_back(meter.impact().longestGap.count()), double(length.count()),
+                    double(length.count()) / 10);
+        const auto failed = double(site.users->failures());
+        EXPECT_NEAR(double(meter.impact().failedOfUsers), failed, failed / 10);
+    }
+    EXPECT_NEAR(gaps.at(1) - gaps.at(0), 7000, 2000) << "not at the next probe";
 }
 
 TEST(CountedOnce, AnAbandonedProcedureIsNamedInItsAlert)
