@@ -4,6 +4,7 @@
 
 #include "audit/NginxSite.h"
 #include "cluster/ExtraSettings.h"
+#include "logs/access/AccessFormat.h"
 
 #include <QRegularExpression>
 
@@ -73,8 +74,10 @@ public:
         }
     }
 
-    void apache(const QString &text)
+    void apache(QString text)
     {
+        static const QRegularExpression formatOnNextLine(uR"(\\\r?\n(?=\s*"%))"_s);
+        text.remove(formatOnNextLine);
         QMap<QString, QString> formats;
         QList<QStringList> general;
         std::vector<std::pair<bool, QList<QStringList>>> hosts; // whether it has the site's name, and its logs
@@ -86,8 +89,10 @@ public:
                 hosts.emplace_back();
             else if (name == u"logformat")
                 formats.insert(line.value(2), line.value(1));
-            else if (name == u"customlog")
+            else if (name == u"customlog" && line.size() > 2)
                 (isInHost ? hosts.back().second : general) << line;
+            else if (name == u"transferlog") // it takes the last format without a name
+                (isInHost ? hosts.back().second : general) << QStringList{name, line.value(1), formats.value({})};
             if (isInHost && name.startsWith(u"server") && line.join(u' ').contains(m_host, Qt::CaseInsensitive))
                 hosts.back().first = true;
         }
@@ -97,11 +102,15 @@ public:
         for (const auto &[isNamed, logs] : hosts) {
             for (const QStringList &log : logs.isEmpty() ? general : logs) {
                 const QString path = log.value(1).replace("${APACHE_LOG_DIR}"_L1, "/var/log/apache2"_L1);
+                const QString format =
+                    log.value(2).isEmpty() || log.value(2).contains(u'%') ? log.value(2) : formats.value(log.value(2));
+                // Such as the log of TLS ciphers, which has no status.
+                const bool isUseless = !format.isEmpty() && AccessFormat::compile(format).empty();
                 if (!path.startsWith(u'|'))
                     places.push_back({.path = path.startsWith(u'/') ? path : QString(u"/etc/httpd/"_s + path),
-                                      .formats = {formats.value(log.value(2), log.value(2))},
+                                      .formats = {format},
                                       .isFiltered = log.size() > 3,
-                                      .rank = (isNamed ? Named : Running) - int(logs.isEmpty())});
+                                      .rank = isUseless ? 1 : (isNamed ? Named : Running) - int(logs.isEmpty())});
             }
         }
     }

@@ -135,7 +135,7 @@ void AccessLogReader::begin()
 void AccessLogReader::search()
 {
     m_searchedAt = m_clock.now();
-    std::vector<HostCommand> commands = accessLogCommands(*m_file);
+    std::vector<HostCommand> commands = agreedAccessLogCommands(*m_file, m_isAgreed);
     if (commands.empty()) {
         m_places = accessLogPlaces(*m_file, {});
         return read();

@@ -92,6 +92,22 @@ protected:
 client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
 server { listen 127.0.0.1:@PORT@; location / { proxy_pass http://@NODE@; } } })");
     }
+    void apache(const QByteArray &logging)
+    {
+        QByteArray modules;
+        for (const char *name : {"mpm_event", "authz_core", "proxy", "proxy_http"})
+            modules += QByteArray("LoadModule @_module /usr/lib/apache2/modules/mod_@.so\n").replace('@', name);
+        startProxy("/usr/sbin/apache2 -X -d @DIR@ -f @DIR@/proxy.conf", modules + R"(ServerName 127.0.0.1
+Listen 127.0.0.1:@PORT@
+PidFile apache.pid
+ErrorLog error.log
+LogFormat "%v:%p %h %l %u %t \"%r\" %>s %O \"%{Referer}i\" \"%{User-Agent}i\"" vhost_combined
+CustomLog @DIR@/others.log vhost_combined
+<VirtualHost *:@PORT@>
+  ServerName 127.0.0.1
+  ProxyPass / http://@NODE@/
+  )" + logging + "\n</VirtualHost>\n");
+    }
     std::unique_ptr<QTcpSocket> connected() const
     {
         auto socket = std::make_unique<QTcpSocket>();
@@ -238,24 +254,49 @@ TEST_F(AccessLog, OfHaProxy)
     expectGivingUp();
 }
 
-TEST_F(AccessLog, OfApache)
+TEST_F(AccessLog, OfHaProxyWithSeveralFiles)
 {
-    QByteArray modules;
-    for (const char *name : {"mpm_event", "authz_core", "proxy", "proxy_http"})
-        modules += QByteArray("LoadModule @_module /usr/lib/apache2/modules/mod_@.so\n").replace('@', name);
-    startProxy("/usr/sbin/apache2 -X -d @DIR@ -f @DIR@/proxy.conf", modules + R"(ServerName 127.0.0.1
-Listen 127.0.0.1:@PORT@
-PidFile apache.pid
-ErrorLog error.log
-LogFormat "%v:%p %h %l %u %t \"%r\" %>s %O \"%{Referer}i\" \"%{User-Agent}i\"" vhost_combined
-CustomLog @DIR@/others.log vhost_combined
-<VirtualHost *:@PORT@>
-  ServerName 127.0.0.1
-  CustomLog @DIR@/access.log vhost_combined
-  ProxyPass / http://@NODE@/
-</VirtualHost>
+    m_cluster.extras->accessLog.path = m_sshd.path(u"access.log"_s);
+    shell("mkdir conf.d");
+    startProxy("/usr/sbin/haproxy -f @DIR@/proxy.conf -f @DIR@/conf.d >access.log", R"(listen chat
+  log stdout format raw local0
+  mode http
+  log-format "%ST %ci %{+Q}r %tr %Ta"
+  bind 127.0.0.1:@PORT@
+  server a @NODE@
 )");
     expectCounts();
+}
+
+TEST_F(AccessLog, OfApache)
+{
+    apache("CustomLog @DIR@/access.log vhost_combined");
+    expectCounts();
+}
+
+TEST_F(AccessLog, OfApacheBesideALogWithoutStatus)
+{
+    apache(R"(CustomLog @DIR@/ciphers.log \
+    "%t %h \"%r\" %b"
+  LogFormat "%>s %t %h \"%r\""
+  TransferLog @DIR@/access.log)");
+    expectCounts();
+}
+
+TEST_F(AccessLog, IsStillReadWithTheAgreementsOfTheLastRelease)
+{
+    m_cluster.extras->accessLog.path = m_sshd.path(u"access.log"_s);
+    m_isAgreed = false;
+    Agreement all = hostAgreementsFor(m_cluster).front();
+    const QString present = all.name;
+    all.name.remove(uR"(|TransferLog|"%)"_s)
+        .replace(uR"(grep -oE ' -f[ =]/\S+' | cut -c 5-)"_s, uR"(sed -nE 's,.* -f[ =](/\S+).*,\1,p')"_s)
+        .replace(u"${f:-/etc/haproxy/haproxy.cfg}"_s, uR"("${f:-/etc/haproxy/haproxy.cfg}")"_s);
+    ASSERT_NE(all.name, present);
+    m_agreements.agreeForThisRun({all});
+    EXPECT_TRUE(awaitedHostAgreements(m_cluster, m_agreements).empty());
+    append(line());
+    EXPECT_EQ(read(), "read 1 0");
 }
 
 TEST_F(AccessLog, OfCaddy)
