@@ -36,9 +36,10 @@ AccessRoutes::AccessRoutes(const QStringList &products)
     for (const ActivityWay &way : activityWays()) {
         for (const QString &row : routesOf(way)) {
             const QByteArrayList words = row.toUtf8().split(' ');
+            const int status = words.value(2).toInt();
             if (products.isEmpty() ? words.value(1) != "/**" : products.contains(way.activity->product))
                 m_routes.push_back({int(&way - activityWays().data()), words[0], words.value(1).mid(1).split('/'),
-                                    words.value(2).toInt()});
+                                    std::max(0, status), std::max(0, -status)});
         }
     }
 }

@@ -18,6 +18,7 @@ public:
         QByteArray method;
         QByteArrayList segments;
         int success = 0; ///< the only status that is one; 0: the usual ones
+        int idle = 0;    ///< the status of a poll that found nothing to do
     };
 
     /// Without products, those of all that cannot be mistaken for another's.

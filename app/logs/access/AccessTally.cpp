@@ -71,6 +71,8 @@ void AccessTally::add(const AccessEntry &entry)
     const std::size_t client = qHash(entry.agent, qHash(entry.client, m_salt));
     if (!route)
         return addOther(entry, client);
+    if (route->idle > 0 && status == route->idle)
+        return;
     ++m_entries;
     const bool hasWorked =
         route->success > 0 ? status == route->success

@@ -207,5 +207,29 @@ TEST(AccessLogOfErrors, GivesNoShareAndEndsWithItsRun)
     EXPECT_TRUE(site.ledger.ways().empty());
 }
 
+TEST(AccessLogOfGitLab, CountsRunnersAndGraphQl)
+{
+    ClusterFile file;
+    file.product = u"gitlab"_s;
+    LoggedSite site{.tally = AccessTally(file), .ledger = {}};
+    const auto after = [&site](const char *line, int status) {
+        for (int i = 0; i < 12; ++i) {
+            site.request(i % 3, line, status);
+            site.request(9, "GET /a/b/-/pipelines/7", 200);
+            site.request(9, "GET /a/b/-/issues/7", 200);
+            site.read();
+        }
+        return site.read();
+    };
+    constexpr auto Poll = "POST /api/v4/jobs/request";
+    EXPECT_EQ(after(Poll, 403), "");
+    EXPECT_EQ(after(Poll, 500), "pipelines");
+    EXPECT_EQ(after(Poll, 204), "pipelines") << "a poll that gets no job is no success";
+    EXPECT_EQ(after("PATCH /api/v4/jobs/7/trace", 202), "");
+    EXPECT_EQ(after("POST /api/graphql", 422), "");
+    EXPECT_EQ(after("POST /api/graphql", 500), "issues");
+    EXPECT_EQ(after("POST /api/graphql", 200), "");
+}
+
 } // namespace
 } // namespace rollcall::test
