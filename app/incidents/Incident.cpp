@@ -44,6 +44,71 @@ std::vector<TargetFault> Incident::causes() const
     return faults.empty() ? faultsOf(code, targets, evidence) : faults;
 }
 
+void Incident::condenseHarms(qint64 before)
+{
+    using Level = UptimeSpan::Level;
+    constexpr std::size_t Most = 300, MostSums = 100;
+    const auto isOld = [before](const Harm &each) {
+        return !each.isOpen && std::max(each.span.to, each.unknownUntil) < before;
+    };
+    if (harms.size() < Most || std::size_t(std::ranges::count_if(harms, isOld)) < 2 * MostSums)
+        return;
+    std::vector<UptimeSpan> pieces;
+    QString subject;
+    for (const Harm &each : harms) {
+        if (!isOld(each))
+            continue;
+        pieces.emplace_back(each.span).level = each.isOnlyLogged ? Level::Unclear : each.span.level;
+        subject = subject.isEmpty() ? each.subject : subject;
+    }
+    pieces = spansWithin(std::move(pieces), 0, before);
+    std::map<std::pair<qint64, Level>, UptimeSpan> sums;
+    for (qint64 step = 3'600'000; !pieces.empty() && (sums.empty() || sums.size() > MostSums); step *= 2) {
+        sums.clear();
+        for (const UptimeSpan &piece : pieces) {
+            UptimeSpan &sum =
+                sums.try_emplace({piece.from / step, piece.level}, UptimeSpan{piece.from, piece.from}).first->second;
+            sum.add(piece);
+            sum.to += piece.to - piece.from;
+        }
+    }
+    std::vector<Harm> condensed;
+    for (const auto &[key, sum] : sums)
+        condensed.push_back({sum, subject, 0, false, sum.level == Level::Unclear});
+    std::ranges::sort(condensed, {}, [](const Harm &each) { return each.span.from; });
+    qint64 end = 0;
+    for (Harm &each : condensed) { // sums of different levels must not overlap
+        const qint64 late = std::max<qint64>(0, end - each.span.from);
+        each.span.from += late;
+        end = each.span.to += late;
+        each.span.level = std::max(each.span.level, Level::Degraded);
+    }
+    std::erase_if(harms, isOld);
+    harms.insert(harms.begin(), condensed.begin(), condensed.end());
+}
+
+void Incident::shift(qint64 milliseconds)
+{
+    const auto move = [milliseconds](QDateTime &at) { at = at.addMSecs(milliseconds); };
+    for (QDateTime *at : {&openedAt, &closedAt, &lastSeenAt})
+        move(*at);
+    if (first)
+        move(first->at);
+    for (IncidentTurn &each : course)
+        move(each.at);
+    for (auto *spans : {&interruptions, &unseen}) {
+        for (auto &span : *spans)
+            span = {span.first + milliseconds, span.second + milliseconds};
+    }
+    for (Harm &harm : harms) {
+        harm.span.from += milliseconds;
+        harm.span.to += milliseconds;
+        harm.unknownUntil += harm.unknownUntil == 0 ? 0 : milliseconds;
+    }
+    for (Incident &effect : effects)
+        effect.shift(milliseconds);
+}
+
 std::vector<Incident> Incident::rows() const
 {
     std::vector<Incident> all{*this};

@@ -117,6 +117,11 @@ struct Incident
     qint64 feltSeconds() const;
     /// `faults`, or else those of its finding.
     std::vector<TargetFault> causes() const;
+    /// Keeps the harms of one that comes and goes for weeks within bounds. Those that ended before that time are summed
+    /// up hour by hour, or more coarsely, which keeps their total length but not their exact times.
+    void condenseHarms(qint64 before);
+    /// Moves it in time, with its effects. Acknowledgements keep the times that people gave them.
+    void shift(qint64 milliseconds);
     /// Itself, and then its effects, as exports list them.
     std::vector<Incident> rows() const;
     /// It is no longer what was acknowledged, but the note stays on record.

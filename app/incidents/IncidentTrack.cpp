@@ -288,12 +288,17 @@ void IncidentTrack::locate(const Recovery &recovery)
     m_kin = kinOf(incident.faults);
 }
 
-void IncidentTrack::setClockBack(qint64 by)
+void IncidentTrack::shift(qint64 by)
 {
-    for (qint64 *time : {&m_proofSince, &m_cameAt, &m_seenAt, &m_ledAt, &m_staleUntil})
-        *time -= by;
-    if (incident.id == 0)
-        incident.openedAt = incident.openedAt.addMSecs(-by);
+    for (qint64 *time : {&m_proofSince, &m_foundAt, &m_cameAt, &m_seenAt, &m_ledAt, &m_staleUntil})
+        *time += *time == 0 ? 0 : by;
+    for (qint64 &time : m_effectsAt)
+        time += by;
+    if (!incident.isOpen())
+        return;
+    incident.shift(by);
+    for (Incident &each : absorbed)
+        each.shift(by);
 }
 
 qint64 IncidentTrack::calmOf(const ClusterFile &file) const
@@ -385,6 +390,7 @@ void IncidentTrack::follow(const ClusterState &state, const Recovery &recovery, 
         m_longestStay = std::max(m_longestStay, m_seenAt - m_cameAt);
         incident.turn(state.utc, {});
     }
+    incident.condenseHarms(now - 3'600'000); // by then, their runs of failures are forgotten
     date(file);
     const bool isWarmingUp = !m_isConfirmed && proof != Proof::Removed &&
                              state.startedAt.msecsTo(state.utc) < warmUpTime(incident.code, file).count();

@@ -53,7 +53,8 @@ public:
     void interrupt(qint64 now, qint64 staleUntil);
     /// Follows its targets to their present names.
     void locate(const Recovery &recovery);
-    void setClockBack(qint64 by);
+    /// The clock has jumped by so much. An open incident moves with it, so that it keeps its length.
+    void shift(qint64 by);
 
 private:
     void takeLead(const ClusterState &state, const Finding &lead);

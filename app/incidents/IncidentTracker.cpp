@@ -215,6 +215,34 @@ void IncidentTracker::attachTo(const ClusterState &state) const
     state.judgement.made->incidents = std::make_shared<const std::vector<Incident>>(open());
 }
 
+/// If the clock has jumped, moves all that is open into the new time, and returns true.
+bool IncidentTracker::followClock(const ClusterState &state)
+{
+    constexpr qint64 SmallestJump = 3000;
+    const qint64 now = state.utc.toMSecsSinceEpoch();
+    qint64 by = std::min<qint64>(0, now - m_watchedAt);
+    if (m_suspended) {
+        const qint64 offset =
+            now - std::chrono::duration_cast<Milliseconds>(state.at.time_since_epoch() + *m_suspended).count();
+        if (const qint64 change = offset - std::exchange(m_clockOffset, offset).value_or(offset);
+            std::abs(change) >= SmallestJump)
+            by = change;
+    }
+    if (by == 0 || m_watchedAt == 0)
+        return false;
+    qint64 harmedSince = m_watchedAt;
+    for (IncidentTrack &track : m_tracks) {
+        for (const Harm &harm : track.incident.harms)
+            harmedSince = track.incident.isOpen() ? std::min(harmedSince, harm.span.from) : harmedSince;
+        track.shift(by);
+    }
+    m_uptime.shift(by, harmedSince);
+    for (qint64 *time : {&m_watchedAt, &m_downtimeAt, &m_staleUntil})
+        *time += *time == 0 ? 0 : by;
+    m_jumpedAt = m_watchedAt;
+    return true;
+}
+
 void IncidentTracker::followTime(const ClusterState &state, bool isUnbroken)
 {
     const ClusterFile &file = *state.file;
@@ -222,24 +250,22 @@ void IncidentTracker::followTime(const ClusterState &state, bool isUnbroken)
     const bool isNewWatch =
         std::exchange(m_startedAt, state.startedAt).toMSecsSinceEpoch() < state.startedAt.toMSecsSinceEpoch() &&
         state.startedAt.toMSecsSinceEpoch() >= m_watchedAt;
+    const bool hasJumped = followClock(state);
     const qint64 pause = now - std::exchange(m_watchedAt, now);
     const bool isBroken = isNewWatch || (!isUnbroken && pause > 5000 + (2 * file.interval + file.timeout).count());
-    if (isBroken || pause < 0)
+    if (isBroken || hasJumped)
         m_harms.interrupt(isNewWatch ? TimePoint::min() : state.at);
     const bool isInterrupted = isNewWatch || (isBroken && pause > 120'000 + 2 * file.interval.count());
     if (isInterrupted && !isNewWatch)
         m_staleUntil = now + (file.interval + file.timeout).count();
-    m_staleUntil += std::min<qint64>(pause, 0);
     for (IncidentTrack &track : m_tracks) {
         if (track.incident.key.isEmpty()) // stored by 0.4.0 or earlier
             track.incident.key = u"stored-%1"_s.arg(track.incident.id);
-        if (pause < 0)
-            track.setClockBack(-pause);
-        else if (isInterrupted && entryOf(track.incident.code).rank != Rank::Computer)
+        if (isInterrupted && entryOf(track.incident.code).rank != Rank::Computer)
             track.interrupt(now, m_staleUntil);
     }
     m_harms.take(state);
-    m_uptime.take(state, m_harms, m_windows, !(m_leavesSilence && isAllSilent(state)), !isBroken && pause >= 0);
+    m_uptime.take(state, m_harms, m_windows, !(m_leavesSilence && isAllSilent(state)), !isBroken);
 }
 
 /// Null if the problem is only what the cause of an incident has left behind.
@@ -273,7 +299,10 @@ IncidentTrack *IncidentTracker::trackFor(const ClusterState &state, const Proble
     }
     const auto last = std::find_if(m_tracks.rbegin(), m_tracks.rend(),
                                    [&kin](const IncidentTrack &each) { return each.kin().intersects(kin); });
-    return &m_tracks.emplace_back(state, problem, last == m_tracks.rend() ? nullptr : &*last);
+    IncidentTrack &track = m_tracks.emplace_back(state, problem, last == m_tracks.rend() ? nullptr : &*last);
+    if (track.incident.openedAt.toMSecsSinceEpoch() < m_jumpedAt) // its finding is dated by the old time
+        track.incident.openedAt = state.utc.addMSecs(std::min<qint64>(0, m_jumpedAt - m_watchedAt));
+    return &track;
 }
 
 void IncidentTracker::see(const ClusterState &state, const Problem &problem, IncidentTrack &track, bool isTold)

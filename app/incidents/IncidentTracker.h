@@ -32,6 +32,8 @@ public:
     bool isDue(const ClusterState &state) const;
     /// Returns the changes. `isUnbroken`: snapshots were skipped since the last one, but the cluster was watched.
     std::vector<IncidentChange> take(const ClusterState &state, bool isUnbroken = false);
+    /// Call before take() with Clock::suspended(). Without it, a clock that is set ahead looks like a pause.
+    void setSuspended(Milliseconds total) { m_suspended = total; }
     bool hasLooked() const { return m_watchedAt > 0; }
     /// For incidentsOf().
     void attachTo(const ClusterState &state) const;
@@ -63,6 +65,7 @@ private:
     IncidentTrack *findOpen(Fits fits);
     IncidentTrack *twinOf(const Incident &other);
     void renumber(IncidentTrack &track, qint64 id);
+    bool followClock(const ClusterState &state);
     void followTime(const ClusterState &state, bool isUnbroken);
     void match(const ClusterState &state, const Diagnosis &diagnosis);
     IncidentTrack *trackFor(const ClusterState &state, const Problem &problem, const QSet<QString> &kin);
@@ -79,6 +82,9 @@ private:
     QJsonObject m_recollection;
     std::tuple<qint64, State, std::size_t, bool> m_look;
     QDateTime m_startedAt;
+    std::optional<Milliseconds> m_suspended;
+    std::optional<qint64> m_clockOffset; ///< of the wall clock, from the time that has really passed
+    qint64 m_jumpedAt = 0;               ///< the last snapshot before the clock jumped, in the new time
     qint64 m_recalledAt = 0, m_watchedAt = 0, m_downtimeAt = 0, m_staleUntil = 0;
     qint64 m_nextId = 1, m_nextProvisionalId = FirstProvisionalId;
     bool m_isStored = false, m_leavesSilence = false, m_isFollowing = false;

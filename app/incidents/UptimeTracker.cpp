@@ -54,13 +54,16 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnou
 void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
                          const std::vector<MaintenanceWindow> &maintenance, bool isSeen, bool isUnbroken)
 {
+    const std::vector<UptimeSpan> shifted = std::exchange(m_shifted, {});
     m_changed.clear();
     // The guide may see the end of its downtime before this watch does.
     m_announcedAt = hasAnnouncedDowntime(state) ? state.utc.toMSecsSinceEpoch() : m_announcedAt;
     const bool isAnnounced = std::abs(state.utc.toMSecsSinceEpoch() - m_announcedAt) < 2 * state.file->interval.count();
     m_present = isSeen ? momentOfUptime(stableOf(state), isAnnounced) : std::nullopt;
-    if (!m_present)
+    if (!m_present) {
+        m_changed = shifted;
         return m_current.reset();
+    }
     UptimeSpan &now = *m_present;
     QStringList nodes;
     if (!maintenance.empty())
@@ -87,6 +90,7 @@ void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
     }
     std::erase_if(m_changed,
                   [this](const UptimeSpan &each) { return each.from >= each.to || each.from == m_current->from; });
+    m_changed.insert(m_changed.end(), shifted.begin(), shifted.end());
     const auto kindOf = [](const UptimeSpan &span) { return std::tie(span.level, span.isPlanned, span.basis); };
     const bool lackedDatabase = std::ranges::any_of(harms.runs().all(), [this](const FailureRun &each) {
         return each.subject == UserOutcome::Database && (each.isOpen() || each.endedAt >= m_current->from);
@@ -97,6 +101,32 @@ void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
     m_current->add(now);
     m_changed.emplace_back(*m_current).usual = state.activities ? state.activities->memory : QJsonObject();
     addFailures(harms, now.to);
+}
+
+void UptimeTracker::shift(qint64 by, qint64 since)
+{
+    m_announcedAt += by;
+    if (!m_current)
+        return;
+    since = std::max(since, m_resumedAt);
+    if (since < m_current->from) // those spans are stored for good, but harm counts only in watched time
+        m_shifted.push_back({.from = since + by - 1, .to = m_current->from + by, .basis = m_current->basis});
+    const auto move = [&](UptimeSpan span) {
+        const qint64 cut = std::clamp(since, span.from, span.to);
+        UptimeSpan rest = span;
+        std::tie(rest.from, rest.to) = std::pair(cut + by, span.to + by);
+        span.to = std::max(span.from + 1, cut);
+        m_shifted.push_back(span);
+        return rest;
+    };
+    m_current = move(*m_current);
+    for (qint64 offset = 0; const auto &[start, span] : std::exchange(m_failures, {})) {
+        if (span.to > since) {
+            const UptimeSpan rest = move(span);
+            m_shifted.emplace_back(rest).from += ++offset; // spans are stored by their start
+        }
+    }
+    m_resumedAt = since + by;
 }
 
 /// From the last success to the next, nobody knows. An outage that is too short for an incident still counts.

@@ -15,6 +15,8 @@ public:
     /// `isSeen`: false leaves the time uncovered, as does a pause before this snapshot, unless it `isUnbroken`.
     void take(const ClusterState &state, const HarmBook &harms, const std::vector<MaintenanceWindow> &maintenance,
               bool isSeen, bool isUnbroken);
+    /// The clock has jumped by so much. The time watched since `since` moves with it, as the open incidents do.
+    void shift(qint64 by, qint64 since);
     /// Those that the last snapshot has changed. Each replaces an earlier one with the same start.
     const std::vector<UptimeSpan> &changed() const { return m_changed; }
     /// How things stand; absent while the cluster cannot be seen.
@@ -28,6 +30,7 @@ private:
     std::optional<UptimeSpan> m_current;
     std::optional<UptimeSpan> m_present;
     std::vector<UptimeSpan> m_changed;
+    std::vector<UptimeSpan> m_shifted;       ///< to be reported with the next snapshot
     std::map<qint64, UptimeSpan> m_failures; ///< as last reported, by start
     qint64 m_resumedAt = 0;
     qint64 m_announcedAt = 0;

@@ -221,6 +221,8 @@ void SnapshotPublisher::publish(ClusterStatePtr state)
     m_state = std::move(state);
     if (!m_state->judgement.made) // before another thread gets the state
         m_state->judgement.made = std::make_shared<Judgement>();
+    if (!m_options.isOneRound)
+        incidents().setSuspended(m_clock.suspended());
     if (m_options.history)
         m_options.history->published(m_state);
     tellPasts();

@@ -405,5 +405,30 @@ TEST_F(IncidentTrackerTest, AClockThatIsSetBackDelaysNoIncident)
         << "no incident ends before it begins";
 }
 
+TEST(IncidentHarms, StayBoundedAndKeepTheirLength)
+{
+    using Level = UptimeSpan::Level;
+    const auto lengthOf = [](const Incident &incident, Level level) {
+        qint64 length = 0;
+        for (const UptimeSpan &span : incident.felt())
+            length += span.level == level ? span.to - span.from : 0;
+        return length;
+    };
+    constexpr qint64 Began = 1'800'000'000'000, Relapses = 20'000;
+    Incident incident;
+    std::size_t most = 0;
+    for (qint64 at = Began; at < Began + Relapses * 300'000; at += 300'000) {
+        incident.harms.push_back({{at, at + 50'000, Level::Degraded}, u"post"_s, 0, false});
+        incident.harms.push_back({{at + 10'000, at + 40'000, Level::Outage}, u"post"_s, 0, false});
+        incident.condenseHarms(at - 3'600'000);
+        most = std::max(most, incident.harms.size());
+    }
+    EXPECT_LE(most, 300U);
+    EXPECT_EQ(lengthOf(incident, Level::Outage), Relapses * 30'000);
+    EXPECT_EQ(lengthOf(incident, Level::Degraded), Relapses * 20'000);
+    EXPECT_EQ(incident.felt().front().from, Began);
+    EXPECT_EQ(incident.felt().back().to, Began + Relapses * 300'000 - 250'000);
+}
+
 } // namespace
 } // namespace rollcall
