@@ -2,24 +2,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/PageKeeper.h"
 
-#include "history/StoredHistory.h"
 #include "incidents/IncidentTracker.h"
 #include "platform/BackgroundTask.h"
 #include "platform/SavedFile.h"
-#include "report/period/StatusPage.h"
+#include "report/period/StatusPast.h"
 
-#include <QFileInfo>
+#include <QDir>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
+/// saveFile() leaves its draft behind if the process is killed. A younger one may be another program's.
+static void removeAbandonedDrafts(const QString &page)
+{
+    const QFileInfo file(page);
+    const QDir folder = QFileInfo(file.isSymLink() ? file.symLinkTarget() : page).dir();
+    const QDateTime limit = QDateTime::currentDateTimeUtc().addSecs(-60);
+    for (const QFileInfo &draft :
+         folder.entryInfoList({u".rollcall-*"_s}, QDir::Files | QDir::Hidden | QDir::NoSymLinks)) {
+        if (draft.fileName().section(u'-', 1).toULongLong() > 0 && draft.lastModified() < limit)
+            QFile::remove(draft.filePath());
+    }
+}
+
 PageKeeper::PageKeeper(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain)
     : m_clock(clock),
       m_path(std::move(path)),
       m_history(std::move(history)),
       m_complain(std::move(complain)),
+      m_past(std::make_shared<StatusPast>()),
       m_timer(clock.makeTimer([this] { write(); }))
 {}
 
@@ -37,10 +50,7 @@ void PageKeeper::take(const ClusterStatePtr &state, const IncidentTracker &track
     m_state = state;
     for (const UptimeSpan &span : tracker.uptime().changed())
         m_spans[span.from] = span;
-    const QDateTime oldest = state->utc.addMSecs(-StatusPage::Past.count());
-    m_spans.erase(m_spans.begin(), m_spans.lower_bound(oldest.addDays(-1).toMSecsSinceEpoch()));
-    std::erase_if(m_incidents,
-                  [&oldest](const auto &each) { return each.second.isOpen() || each.second.closedAt < oldest; });
+    std::erase_if(m_incidents, [](const auto &each) { return each.second.isOpen(); });
     for (const IncidentTrack &track : tracker.tracks()) {
         if (!track.incident.harms.empty())
             m_incidents.try_emplace(track.incident.key, track.incident);
@@ -60,17 +70,19 @@ void PageKeeper::write()
         return;
     StatusPage page{m_state, m_present, {}, m_clock.utc().toMSecsSinceEpoch(), QTimeZone::systemTimeZone()};
     page.maintenance = m_maintenance;
-    for (const auto &[start, span] : m_spans)
+    for (const auto &[start, span] : std::exchange(m_spans, {}))
         page.uptime.push_back(span);
     for (const auto &[key, incident] : m_incidents)
         page.incidents.push_back(incident);
+    std::erase_if(m_incidents, [](const auto &each) { return !each.second.isOpen(); });
+    const bool isNewWatch = m_clock.now() - m_startedAt < std::chrono::minutes(2);
     m_writing = runInBackground<QString>(
-        [page, path = m_path, history = m_history]() mutable {
+        [page, isNewWatch, past = m_past, path = m_path, history = m_history]() mutable {
             QString trouble;
-            if (!history.isEmpty() && QFileInfo::exists(storedhistory::incidentsIn(history))) {
-                if (const Result<void> read = page.addHistory(history); !read)
-                    trouble = u"the status page lacks the stored history: "_s + read.error().message;
-            }
+            if (const Result<void> read = past->complete(page, history); !read)
+                trouble = u"the status page lacks the stored history: "_s + read.error().message;
+            if (isNewWatch)
+                removeAbandonedDrafts(path);
             const bool isNew = !QFileInfo::exists(path);
             const Result<void> saved = saveFile(path, page.html());
             if (saved && isNew) // for a web server, whatever the umask

@@ -13,6 +13,7 @@
 namespace rollcall {
 
 class IncidentTracker;
+class StatusPast;
 
 /// Keeps the file of `watch --page` current. Reads and writes in the background, so that a slow disk delays no alert.
 class PageKeeper
@@ -34,14 +35,16 @@ private:
     QString m_history;
     std::function<void(const QString &)> m_complain;
     QString m_trouble;
+    TimePoint m_startedAt = m_clock.now();
     ClusterStatePtr m_state;
     std::optional<UptimeSpan> m_present;
     std::vector<MaintenanceWindow> m_maintenance;
     bool m_isOutdated = false; ///< there was news during the writing
 
-    // What this watch saw, in case that no history has it.
+    // What this watch saw since the last page, in case that no history has it.
     std::map<qint64, UptimeSpan> m_spans;    ///< by start
     std::map<QString, Incident> m_incidents; ///< by key
+    std::shared_ptr<StatusPast> m_past;      ///< only the writing uses it
     std::unique_ptr<Timer> m_timer;
     Job m_writing;
 };

@@ -6,6 +6,8 @@
 #include "commands/CommandWatch.h"
 #include "commands/WindowHistory.h"
 #include "health/wording/Wording.h"
+#include "history/CborMap.h"
+#include "history/StoredHistory.h"
 #include "platform/BackgroundTask.h"
 #include "platform/Exit.h"
 #include "platform/SavedFile.h"
@@ -23,7 +25,7 @@ namespace rollcall {
 
 namespace {
 
-Result<IncidentSource> incidentSourceAt(const QString &path)
+Result<IncidentSource> incidentSourceAt(const QString &path, const ReportCommand::Wish &wish)
 {
     if (Replay::isRecording(path))
         return IncidentSource::ofRecording(path);
@@ -34,7 +36,14 @@ Result<IncidentSource> incidentSourceAt(const QString &path)
     if (folder.isEmpty())
         return Error{u"report.no_history"_s,
                      path + u" has no stored history; watch it in the window or with watch --keep"_s};
-    return IncidentSource::ofHistory(folder, file.value().name);
+    if (wish.period.count() == 0)
+        return IncidentSource::ofHistory(folder, file.value().name);
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const qint64 from = wish.month.isValid()
+                            ? wish.month.startOfDay(QTimeZone::utc()).toMSecsSinceEpoch()
+                            : storedhistory::lastWatched(folder, now.toMSecsSinceEpoch()) - wish.period.count();
+    return IncidentSource::ofPeriod(folder, file.value().name, from,
+                                    wish.month.isValid() ? from + wish.period.count() : LatestUtc, now);
 }
 
 /// An effect stands for its cause. The id of a problem, as `watch --json` prints it, counts too.
@@ -82,7 +91,7 @@ Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::
 Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wish &wish, QString &damage)
 {
     const std::optional<ReportFormat> format = reportFormatOf(wish.output);
-    const Result<IncidentSource> source = incidentSourceAt(invocation.file);
+    const Result<IncidentSource> source = incidentSourceAt(invocation.file, wish);
     if (!source)
         return source.error();
     damage = source.value().damage();

@@ -7,6 +7,8 @@
 #include "history/samples/SampleFile.h"
 #include "incidents/IncidentJson.h"
 
+#include <limits>
+
 namespace rollcall::storedhistory {
 
 using namespace Qt::StringLiterals;
@@ -47,6 +49,16 @@ Result<std::vector<Row>> readRows(const QString &folder, const QString &table, c
     if (isDamaged && damage)
         *damage = u"%1 is damaged, so some incidents or availability may be missing"_s.arg(path);
     return rows;
+}
+
+std::optional<Incident> outlineFrom(const QJsonObject &json)
+{
+    QJsonObject outline = json;
+    for (const QStringView key : {u"problem", u"effects", u"changes", u"first", u"message"})
+        outline.remove(key);
+    if (outline.contains(u"faults"))
+        outline.remove(u"evidence");
+    return incidentFrom(outline);
 }
 
 } // namespace
@@ -91,20 +103,43 @@ Result<std::vector<MaintenanceWindow>> maintenance(const QString &folder)
                     nullptr);
 }
 
+Result<std::vector<Incident>> outlines(const QString &folder, qint64 from, qint64 to, QString *damage)
+{
+    constexpr int All = std::numeric_limits<int>::max();
+    auto read = readRows(folder, u"incident"_s, incidenttables::incidentsWithin(from, to, All), outlineFrom, damage);
+    if (read)
+        incidenttables::keepWithin(read.value(), from, to, All);
+    return read;
+}
+
+Result<std::vector<UptimeSpan>> watched(const QString &folder, qint64 from, qint64 to, QString *damage)
+{
+    return readRows(folder, u"uptime"_s,
+                    u"SELECT content FROM uptime WHERE began <= %1 AND ended >= %2 ORDER BY began"_s.arg(to).arg(from),
+                    uptimeSpanFrom, damage);
+}
+
+qint64 lastWatched(const QString &folder, qint64 now)
+{
+    qint64 last = 0;
+    if (const auto spans =
+            readRows(folder, u"uptime"_s,
+                     u"SELECT content FROM uptime WHERE began <= %1 ORDER BY began DESC LIMIT 100"_s.arg(now),
+                     uptimeSpanFrom, nullptr)) {
+        for (const UptimeSpan &span : spans.value())
+            last = std::max(last, span.to);
+    }
+    if (const auto newest = incidents(folder, 0, now, 1); newest && !newest.value().empty())
+        last = std::max(last, std::max(newest.value()[0].openedAt, newest.value()[0].closedAt).toMSecsSinceEpoch());
+    return std::min(last, now);
+}
+
 Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage)
 {
-    auto read =
-        readRows(folder, u"uptime"_s,
-                 u"SELECT content FROM uptime WHERE began <= %1 AND ended >= %2 ORDER BY began"_s.arg(to).arg(from),
-                 uptimeSpanFrom, damage);
+    auto read = watched(folder, from, to, damage);
     if (!read)
         return read;
-    const auto felt = readRows(
-        folder, u"incident"_s,
-        u"SELECT content FROM incident WHERE opened <= %1 AND (closed IS NULL OR closed >= %2 - 86400000) AND instr(content, '\"harms\"')"_s
-            .arg(to)
-            .arg(from),
-        incidentFrom, damage);
+    const auto felt = outlines(folder, from - LongestAftermath, to, damage);
     if (!felt)
         return felt.error();
     std::vector<UptimeSpan> spans = withHarms(std::move(read).value(), felt.value());

@@ -14,6 +14,9 @@
 /// block. Times are UTC in milliseconds since 1970.
 namespace rollcall::storedhistory {
 
+/// The unknown time after a harm may reach this far beyond the end of its incident.
+inline constexpr qint64 LongestAftermath = 86'400'000;
+
 QString samplesIn(const QString &folder);
 QString incidentsIn(const QString &folder);
 QString recordingIn(const QString &folder);
@@ -27,6 +30,12 @@ Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int c
 /// See IncidentStore::read().
 Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint64 to, int most,
                                         QString *damage = nullptr);
+/// Those that overlap the range, without their stories and effects, which are most of their size.
+Result<std::vector<Incident>> outlines(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
+/// The spans that overlap the range as they were stored, without the harm of the incidents.
+Result<std::vector<UptimeSpan>> watched(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
+/// The end of the newest span or incident that began by `now`, and at most `now`; 0 if none can be read.
+qint64 lastWatched(const QString &folder, qint64 now);
 /// The spans that overlap the range, with the harm of the incidents, oldest first. Format 1 has none.
 Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
 

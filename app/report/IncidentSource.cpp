@@ -72,23 +72,48 @@ Result<IncidentSource> IncidentSource::ofRecording(const QString &path, bool may
 
 Result<IncidentSource> IncidentSource::ofHistory(const QString &folder, const QString &cluster, const QDateTime &now)
 {
+    return ofPeriod(folder, cluster, 0, LatestUtc, now);
+}
+
+Result<IncidentSource> IncidentSource::ofPeriod(const QString &folder, const QString &cluster, qint64 from, qint64 to,
+                                                const QDateTime &now)
+{
     IncidentSource source;
     source.m_path = folder;
     source.m_cluster = cluster;
-    const auto incidents =
-        storedhistory::incidents(folder, 0, LatestUtc, std::numeric_limits<int>::max(), &source.m_damage);
+    const auto readIncidents = [&] {
+        return storedhistory::incidents(folder, from - storedhistory::LongestAftermath, to,
+                                        std::numeric_limits<int>::max(), &source.m_damage);
+    };
+    auto incidents = readIncidents();
     if (!incidents)
         return incidents.error();
+    // An incident is told whole, also where it reaches beyond the period.
+    bool lacksEffects = false;
+    for (const Incident &each : incidents.value()) {
+        const qint64 first = each.openedAt.toMSecsSinceEpoch();
+        const qint64 last = each.isOpen() ? LatestUtc : each.closedAt.toMSecsSinceEpoch();
+        lacksEffects |= each.key.isEmpty() && (first < from || last > to); // up to 0.4.0, they were stored apart
+        from = std::min(from, first);
+        to = std::max(to, last);
+    }
+    if (lacksEffects)
+        incidents = readIncidents();
+    if (!incidents)
+        return incidents.error();
+    source.setUptime(storedhistory::watched(folder, from, to, &source.m_damage));
+    source.m_uptime = withHarms(std::move(source.m_uptime), incidents.value());
     // Not the present: nobody may have watched since.
+    const qint64 watched = storedhistory::lastWatched(folder, now.toMSecsSinceEpoch());
+    const QDateTime last = watched > 0 ? QDateTime::fromMSecsSinceEpoch(watched, Utc) : QDateTime();
     const auto recording = Replay::open(storedhistory::recordingIn(folder), {}, false);
-    QDateTime end = recording ? recording.value()->end() : QDateTime();
+    QDateTime end = std::max(last, recording ? recording.value()->end() : QDateTime());
     for (const Incident &each : incidents.value())
         end = std::max({end, each.openedAt, each.closedAt});
-    source.readUptime(0);
     for (const UptimeSpan &span : source.m_uptime)
         end = std::max(end, QDateTime::fromMSecsSinceEpoch(span.to, Utc));
     source.m_end = end;
-    source.endBy(now, incidents.value());
+    source.endBy(now, incidents.value(), last);
     source.setCases(incidents.value());
     return source;
 }
@@ -102,25 +127,24 @@ IncidentSource IncidentSource::ofWatch(const QString &folder, const QString &clu
     source.m_end = now;
     for (const Incident &each : incidents)
         from = std::min(from, each.openedAt.toMSecsSinceEpoch());
-    source.readUptime(from);
+    source.setUptime(storedhistory::uptime(folder, from, LatestUtc, &source.m_damage));
     source.setCases(incidents);
     return source;
 }
 
-void IncidentSource::readUptime(qint64 from)
+void IncidentSource::setUptime(Result<std::vector<UptimeSpan>> uptime)
 {
-    if (auto uptime = storedhistory::uptime(m_path, from, LatestUtc, &m_damage))
+    if (uptime)
         m_uptime = std::move(uptime).value();
     else if (QFileInfo::exists(storedhistory::incidentsIn(m_path)))
         m_damage = uptime.error().message;
 }
 
 /// Disregards what was stored while the clock was ahead, unless there is nothing else.
-void IncidentSource::endBy(const QDateTime &now, const std::vector<Incident> &incidents)
+void IncidentSource::endBy(const QDateTime &now, const std::vector<Incident> &incidents, QDateTime last)
 {
     if (m_end <= now)
         return;
-    QDateTime last;
     const auto take = [&](const QDateTime &from, const QDateTime &to) {
         if (from <= now)
             last = std::max({last, from, std::min(to, now)});

@@ -18,6 +18,9 @@ public:
                                               const std::function<bool()> &stop = {});
     static Result<IncidentSource> ofHistory(const QString &folder, const QString &cluster,
                                             const QDateTime &now = QDateTime::currentDateTimeUtc());
+    /// Reads only what period() needs for that range. Its end() is still that of the whole history.
+    static Result<IncidentSource> ofPeriod(const QString &folder, const QString &cluster, qint64 from, qint64 to,
+                                           const QDateTime &now);
     /// For a running watch, which knows its incidents even if it cannot store them. Covers the time since `from`.
     static IncidentSource ofWatch(const QString &folder, const QString &cluster, const std::vector<Incident> &incidents,
                                   qint64 from, const QDateTime &now);
@@ -37,8 +40,8 @@ public:
     const QString &damage() const { return m_damage; }
 
 private:
-    void readUptime(qint64 from);
-    void endBy(const QDateTime &now, const std::vector<Incident> &incidents);
+    void setUptime(Result<std::vector<UptimeSpan>> uptime);
+    void endBy(const QDateTime &now, const std::vector<Incident> &incidents, QDateTime last = {});
     void setCases(const std::vector<Incident> &incidents);
     SeriesAnswer series(SeriesQuery query, bool (*isWanted)(const QString &metric), QString *damage) const;
 

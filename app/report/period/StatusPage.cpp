@@ -3,13 +3,11 @@
 #include "report/period/StatusPage.h"
 
 #include "base/Utc.h"
-#include "diagnosis/ProblemFaults.h"
 #include "diagnosis/UserImpact.h"
 #include "document/HtmlWriter.h"
 #include "health/activities/Activity.h"
 #include "health/activities/ActivityStates.h"
 #include "history/CborMap.h"
-#include "history/StoredHistory.h"
 #include "redaction/TypedSecrets.h"
 #include "report/period/Availability.h"
 
@@ -185,28 +183,6 @@ void writeNotices(const StatusPage &page, const PeriodStyle &style, HtmlWriter &
 }
 
 } // namespace
-
-Result<void> StatusPage::addHistory(const QString &folder)
-{
-    const auto spans = storedhistory::uptime(folder, now - Past.count(), now);
-    auto stored = storedhistory::incidents(folder, now - Past.count(), now, 200);
-    if (!spans || !stored)
-        return spans ? stored.error() : spans.error();
-    uptime.insert(uptime.end(), spans.value().begin(), spans.value().end());
-    // A window beside this watch stores the same incident. Once it is over, that record counts everywhere.
-    for (Incident &other : stored.value()) {
-        const auto twin = std::ranges::find_if(incidents, [&other](const Incident &own) {
-            return own.key == other.key || ((own.isOpen() || other.openedAt < own.closedAt) &&
-                                            (other.isOpen() || own.openedAt < other.closedAt) &&
-                                            kinOf(own.causes()).intersects(kinOf(other.causes())));
-        });
-        if (twin == incidents.end())
-            incidents.push_back(std::move(other));
-        else if (!other.isOpen() && !twin->isOpen())
-            *twin = std::move(other);
-    }
-    return {};
-}
 
 QByteArray StatusPage::html() const
 {

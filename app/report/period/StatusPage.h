@@ -25,8 +25,6 @@ struct StatusPage
     std::vector<Incident> incidents = {};
     std::vector<MaintenanceWindow> maintenance = {};
 
-    /// Adds what is stored in that folder. May block.
-    Result<void> addHistory(const QString &folder);
     QByteArray html() const;
 };
 

@@ -455,5 +455,22 @@ TEST(NoOutage, OnceNobodyTriesOrNothingCounts)
     }
 }
 
+TEST(StatusPageFolder, LosesOnlyTheDraftOfAKilledWatch)
+{
+    UsedSite site(UsedSite::Quiet);
+    const QDir folder = QFileInfo(site.path()).dir();
+    for (const QString &name : {u".rollcall-17"_s, u".rollcall-18"_s, u".rollcall-notes"_s}) {
+        QFile file(folder.filePath(name));
+        ASSERT_TRUE(file.open(QFile::WriteOnly));
+        file.setFileTime(QDateTime::currentDateTimeUtc().addSecs(name.endsWith(u'8') ? 3600 : -100),
+                         QFile::FileModificationTime);
+    }
+    site.restartWatch();
+    site.run(30s);
+    settle();
+    EXPECT_EQ(folder.entryList({u".rollcall-*"_s}, QDir::Files | QDir::Hidden),
+              QStringList({u".rollcall-18"_s, u".rollcall-notes"_s}));
+}
+
 } // namespace
 } // namespace rollcall::test

@@ -4,7 +4,10 @@
 #include "history/StoredHistory.h"
 #include "report/IncidentSource.h"
 #include "report/period/PeriodReport.h"
+#include "report/period/StatusPast.h"
 #include "support/RecordingMaker.h"
+#include "support/Settle.h"
+#include "support/StateFixtures.h"
 #include "support/WaitFor.h"
 #include "watch/replay/Replay.h"
 
@@ -181,6 +184,53 @@ TEST_F(StoredPast, HidesAPasswordThatWasStoredWithAWindow)
         EXPECT_THAT(
             periodReport(month(), format).toStdString(),
             testing::AllOf(testing::HasSubstr("the root password"), testing::Not(testing::HasSubstr("sesame"))));
+}
+
+TEST_F(StoredPast, APeriodIsReadWithoutTheRestAndGivesTheSameSummary)
+{
+    outage();
+    maker.pause(72h);
+    maker.run(30s);
+    maker.breakDown(0);
+    maker.run(2min);
+    const qint64 from = now();
+    maker.run(1min);
+    maker.mend(0);
+    maker.run(1min);
+    const qint64 to = now();
+    maker.pause(72h);
+    outage();
+    maker.finish();
+    const IncidentSource part = IncidentSource::ofPeriod(folder.path(), {}, from, to, maker.utc()).value();
+    EXPECT_EQ(source().cases().size(), 3U);
+    EXPECT_EQ(part.cases().size(), 1U);
+    EXPECT_EQ(part.end(), source().end());
+    EXPECT_EQ(periodJson(part.period(from, to)), periodJson(source().period(from, to)));
+}
+
+TEST_F(StoredPast, APageThatKeepsItsPastEqualsOneThatReadsIt)
+{
+    const ClusterStatePtr state = test::ClusterFixture(u"chat"_s, 1, maker.clock()).state();
+    const auto html = [&](StatusPast &past, const QString &history) {
+        test::settle();
+        StatusPage page{state, {}, {}, now()};
+        EXPECT_TRUE(past.complete(page, history).ok());
+        return page.html().toStdString();
+    };
+    StatusPast kept;
+    for (int i = 0; i < 25; ++i) {
+        outage();
+        html(kept, folder.path());
+        maker.run(1min);
+        maker.pause(16min);
+        StatusPast fresh;
+        ASSERT_EQ(html(kept, folder.path()), html(fresh, folder.path())) << i;
+    }
+    maker.finish();
+    maker.clock().sleep(1h);
+    const std::string whole = html(kept, folder.path());
+    EXPECT_THAT(whole, testing::HasSubstr("Outage"));
+    EXPECT_EQ(html(kept, {}), whole) << "it needs no file for what is settled";
 }
 
 } // namespace

@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/period/StatusPast.h"
+
+#include "diagnosis/ProblemFaults.h"
+#include "history/CborMap.h"
+#include "history/StoredHistory.h"
+
+#include <QFileInfo>
+#include <algorithm>
+#include <span>
+
+namespace rollcall {
+
+namespace {
+
+/// Later evidence revises spans and harms for some minutes.
+constexpr qint64 SettlesAfter = 1'200'000;
+constexpr qint64 SettleEvery = 300'000;
+/// A window may fill gaps in the past from a recorder.
+constexpr qint64 ReadAllEvery = 3'600'000;
+
+/// A window beside this watch stores the same incident under another key.
+Incident *twinAmong(std::span<Incident> known, const Incident &other)
+{
+    auto twin = std::ranges::find(known, other.key, &Incident::key);
+    if (twin == known.end())
+        twin = std::ranges::find_if(known, [&other](const Incident &own) {
+            return (own.isOpen() || other.openedAt < own.closedAt) &&
+                   (other.isOpen() || own.openedAt < other.closedAt) &&
+                   kinOf(own.causes()).intersects(kinOf(other.causes()));
+        });
+    return twin == known.end() ? nullptr : &*twin;
+}
+
+bool isOverBefore(const Incident &incident, qint64 time)
+{
+    return !incident.isOpen() && incident.closedAt.toMSecsSinceEpoch() < time &&
+           std::ranges::all_of(incident.harms,
+                               [time](const Harm &each) { return std::max(each.span.to, each.unknownUntil) < time; });
+}
+
+/// Joins neighbours that are alike, and lets all share their lists of activities.
+std::vector<UptimeSpan> packedSpans(std::vector<UptimeSpan> spans)
+{
+    std::vector<UptimeSpan> packed;
+    QSet<QStringList> lists;
+    for (UptimeSpan &span : spans) {
+        for (QStringList *list : {&span.seen, &span.failing, &span.slow})
+            *list = *lists.insert(*list);
+        const auto kindOf = [](const UptimeSpan &each) {
+            return std::tie(each.level, each.isPlanned, each.basis, each.seen, each.failing, each.slow);
+        };
+        if (!packed.empty() && packed.back().to == span.from && kindOf(packed.back()) == kindOf(span))
+            packed.back().to = span.to;
+        else
+            packed.push_back(std::move(span));
+    }
+    packed.shrink_to_fit();
+    return packed;
+}
+
+} // namespace
+
+Result<void> StatusPast::complete(StatusPage &page, const QString &folder)
+{
+    for (UptimeSpan &span : page.uptime)
+        m_spans[span.from] = std::move(span);
+    std::erase_if(m_incidents, std::mem_fn(&Incident::isOpen));
+    for (Incident &own : page.incidents) {
+        if (own.isOpen() || !twinAmong(m_incidents, own))
+            m_incidents.push_back(std::move(own));
+    }
+    std::vector<UptimeSpan> recent;
+    for (const auto &[start, span] : m_spans)
+        recent.push_back(span);
+    const bool isStored = !folder.isEmpty() && QFileInfo::exists(storedhistory::incidentsIn(folder));
+    Result<void> stored = isStored ? read(folder, page.now, recent) : Result<void>();
+    if (m_readAt == page.now || std::abs(page.now - SettlesAfter - m_settledUntil) >= SettleEvery)
+        settle(recent, page.now);
+    page.uptime = m_settled;
+    std::ranges::copy_if(recent, std::back_inserter(page.uptime),
+                         [this](const UptimeSpan &each) { return each.to > m_settledUntil; });
+    page.incidents = m_incidents;
+    return stored;
+}
+
+Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<UptimeSpan> &spans)
+{
+    const bool readsAll = std::abs(now - m_readAt) >= ReadAllEvery;
+    const qint64 from = readsAll ? now - StatusPage::Past.count() : std::min(m_settledUntil, now - SettlesAfter);
+    const auto watched = storedhistory::watched(folder, from, now);
+    auto stored = storedhistory::outlines(folder, from - (readsAll ? storedhistory::LongestAftermath : 0), now);
+    if (!watched || !stored) {
+        m_readAt = 0;
+        return watched ? stored.error() : watched.error();
+    }
+    m_readAt = readsAll ? now : m_readAt;
+    spans.insert(spans.end(), watched.value().begin(), watched.value().end());
+    QSet<qint64> missing = std::exchange(m_storedOpen, {});
+    const std::size_t known = m_incidents.size();
+    for (Incident &other : stored.value()) {
+        missing.remove(other.id);
+        if (other.isOpen())
+            m_storedOpen.insert(other.id);
+        // Once it is over, the stored record counts everywhere.
+        if (Incident *twin = twinAmong(std::span(m_incidents).first(known), other); !twin)
+            m_incidents.push_back(std::move(other));
+        else if (!other.isOpen() && !twin->isOpen())
+            *twin = std::move(other);
+    }
+    if (readsAll || missing.isEmpty())
+        return {};
+    m_readAt = 0; // one has turned out to be long over
+    return read(folder, now, spans);
+}
+
+void StatusPast::settle(std::vector<UptimeSpan> spans, qint64 now)
+{
+    constexpr std::ptrdiff_t MostListed = 20;
+    const qint64 oldest = now - StatusPage::Past.count();
+    m_settledUntil = now - SettlesAfter;
+    std::vector<Incident> over;
+    for (Incident &each : std::exchange(m_incidents, {}))
+        (isOverBefore(each, m_settledUntil) ? over : m_incidents).push_back(std::move(each));
+    spans = spansWithin(std::move(spans), oldest, m_settledUntil);
+    std::ranges::move(m_settled, std::back_inserter(spans));
+    m_settled = packedSpans(spansWithin(withHarms(std::move(spans), over), oldest, LatestUtc));
+    std::erase_if(m_spans, [this](const auto &each) { return each.second.to <= m_settledUntil; });
+    std::erase_if(over, [oldest](const Incident &each) { return each.harms.empty() || isOverBefore(each, oldest); });
+    std::ranges::sort(over, std::greater(), &Incident::closedAt);
+    std::move(over.begin(), over.begin() + std::min(MostListed, std::ssize(over)), std::back_inserter(m_incidents));
+}
+
+} // namespace rollcall
