@@ -4812,6 +4812,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>a character outside ASCII</source>
         <translation>ein Zeichen außerhalb von ASCII</translation>
     </message>
+    <message>
+        <source>the environment variable %1 is not set, and %2 cannot be read: %3</source>
+        <translation>die Umgebungsvariable %1 ist nicht gesetzt, und %2 kann nicht gelesen werden: %3</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
+        <translation>die Umgebungsvariable %1 ist nicht gesetzt; entfernen Sie in %2 das Wort „export“ davor</translation>
+    </message>
 </context>
 <context>
     <name>SetupRow</name>

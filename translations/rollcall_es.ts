@@ -4812,6 +4812,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>a character outside ASCII</source>
         <translation>un carácter no ASCII</translation>
     </message>
+    <message>
+        <source>the environment variable %1 is not set, and %2 cannot be read: %3</source>
+        <translation>la variable de entorno %1 no está definida y no se puede leer %2: %3</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
+        <translation>la variable de entorno %1 no está definida; en %2, quite la palabra «export» que la precede</translation>
+    </message>
 </context>
 <context>
     <name>SetupRow</name>

@@ -4812,6 +4812,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>a character outside ASCII</source>
         <translation>un caractère non ASCII</translation>
     </message>
+    <message>
+        <source>the environment variable %1 is not set, and %2 cannot be read: %3</source>
+        <translation>la variable d’environnement %1 n’est pas définie, et %2 ne peut pas être lu : %3</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
+        <translation>la variable d’environnement %1 n’est pas définie ; dans %2, supprimez le mot « export » qui la précède</translation>
+    </message>
 </context>
 <context>
     <name>SetupRow</name>

@@ -4794,6 +4794,14 @@ Or, after step 1 and mmctl auth login:</source>
         <source>a character outside ASCII</source>
         <translation>ASCII以外の文字</translation>
     </message>
+    <message>
+        <source>the environment variable %1 is not set, and %2 cannot be read: %3</source>
+        <translation>環境変数%1が設定されておらず、%2も読み取れません: %3</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
+        <translation>環境変数%1が設定されていません。%2で、変数名の前の「export」を削除してください</translation>
+    </message>
 </context>
 <context>
     <name>SetupRow</name>

@@ -84,15 +84,15 @@ void GuideFollow::end(int status)
         this, [this, status] { Q_EMIT finished(status); }, Qt::QueuedConnection);
 }
 
-void GuideFollow::fail(const QString &why)
+void GuideFollow::fail(const Error &error)
 {
     if (m_options.isJson) {
         QJsonObject line = followLine(m_clock.utc(), u"failed"_s);
-        line.insert(u"evidence"_s, why);
+        line.insert(u"evidence"_s, error.message);
         m_terminal.out.write(QByteArray(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n'));
     }
-    complainInLines(m_terminal.errors, why);
-    end(StatusFailed);
+    complainInLines(m_terminal.errors, error.message);
+    end(error.code == "journal.unwritable"_L1 ? ExitUnknown : StatusFailed);
 }
 
 void GuideFollow::interrupt()
@@ -111,7 +111,7 @@ bool GuideFollow::begin()
          .withoutSecrets = [&watch = m_watch](const QString &text) { return watch.withoutSecrets(text); }},
         m_clock, m_options.session);
     if (!opened) {
-        fail(opened.error().message);
+        fail(opened.error());
         return false;
     }
     m_session = std::move(opened).value();
@@ -123,7 +123,7 @@ bool GuideFollow::begin()
     if (wasTurned || (m_options.rollsBack && (!isWayBack || known.phase == RolloutPhase::Aborted))) {
         Result<RolloutSession::Options> back = m_session->turnBack();
         if (!back) {
-            fail(back.error().message);
+            fail(back.error());
             return false;
         }
         m_options.session = std::move(back).value();
@@ -147,7 +147,7 @@ bool GuideFollow::begin()
             known.openRun() ? Error{{}, u"a command may still be running on a host; resume to get its result"_s}
                             : m_rollout->abort({});
         if (!aborted) {
-            fail(aborted.error().message);
+            fail(aborted.error());
             return false;
         }
     }

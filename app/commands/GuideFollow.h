@@ -74,7 +74,7 @@ private:
     void readInput();
     void warnOfOthers();
     void report(const Result<void> &result);
-    void fail(const QString &why);
+    void fail(const Error &error);
     void end(int status);
 
     Watch &m_watch;

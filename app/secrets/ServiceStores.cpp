@@ -3,6 +3,7 @@
 #include "secrets/ServiceStores.h"
 
 #include "platform/NamedFile.h"
+#include "secrets/SecretText.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -40,7 +41,18 @@ public:
             if (set)
                 return done(set);
             const Result<QByteArray> text = NamedFile::readPatiently(m_path, qint64(1024) * 1024);
+            if (!text && text.error().code != "file.missing"_L1)
+                return done(Error{set.error().code,
+                                  SecretText::tr("the environment variable %1 is not set, and %2 cannot be read: %3")
+                                      .arg(name, m_path, text.error().message)});
             const Secret value = text ? assignedValue(text.value(), name) : Secret();
+            const QRegularExpression exported(uR"(^[ \t]*export[ \t]+%1=)"_s.arg(QRegularExpression::escape(name)),
+                                              QRegularExpression::MultilineOption);
+            if (text && value.isEmpty() && QString::fromUtf8(text.value()).contains(exported))
+                return done(Error{
+                    set.error().code,
+                    SecretText::tr("the environment variable %1 is not set; in %2, remove the word “export” before it")
+                        .arg(name, m_path)});
             done(value.isEmpty() ? set : Result<Secret>(value));
         });
     }

@@ -4,6 +4,7 @@
 
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <sstream>
 
 #define TOML_HEADER_ONLY 0
@@ -43,13 +44,20 @@ static QJsonValue tomlValue(const toml::node &node, int depth, Assignments &resu
     return QString::fromStdString(written.str());
 }
 
+/// Where a text of several lines begins or ends, the quotes do not tell what is inside.
+static QString withoutTomlTexts(QString line)
+{
+    static const QRegularExpression quoted(uR"("(?:[^"\\]|\\.)*+"|'[^']*+')"_s);
+    return line.contains(uR"(""")") || line.contains(u"'''") ? line : line.remove(quoted);
+}
+
 Result<Assignments> readTomlSettings(const QString &text)
 {
     // The library recurses for each part of a dotted key, without a limit.
     constexpr qsizetype MostDots = 500;
     const QList<QStringView> lines = QStringView(text).split(u'\n');
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        if (lines[i].count(u'.') > MostDots)
+        if (lines[i].count(u'.') > MostDots && withoutTomlTexts(lines[i].toString()).count(u'.') > MostDots)
             return Error{u"settings.syntax"_s, u"line %1 is too long"_s.arg(i + 1)};
     }
     try {

@@ -69,6 +69,18 @@ TEST(NoRoom, TheStatusPageStaysAndIsWrittenLater)
     });
 }
 
+TEST(NoRoom, TheGuideDoesNotCallThatARefusal)
+{
+    SmallDisk::run([](const SmallDisk &disk) {
+        DemoProgram demo({u"--nodes"_s, u"2"_s});
+        disk.fill();
+        Program guide({u"guide"_s, demo.file(), u"restart"_s, u"--trust"_s, u"--follow"_s, u"--journal"_s,
+                       disk.filePath(u"journal"_s)});
+        EXPECT_EQ(guide.status(), 3);
+        EXPECT_THAT(guide.errors.toStdString(), testing::HasSubstr("No space left"));
+    });
+}
+
 TEST(NoRoom, TheClusterFileStays)
 {
     SmallDisk::run([](const SmallDisk &disk) {

@@ -144,6 +144,13 @@ TEST_F(LiveTrust, ItWarnsOfUnreadableSecretsAndSeesTheServicesVariables)
     }
     Program({u"check"_s, u"chat"_s}, environment()).status();
     EXPECT_TRUE(wasSent());
+    for (const auto &[content, cause] : {std::pair("export CHAT=a\n"_ba, "chat.env, remove the word"),
+                                         std::pair(QByteArray(2'000'000, '#'), "chat.env cannot be read")}) {
+        ASSERT_TRUE(savePrivateFile(saved + u"/chat.env", content));
+        Program trust({u"trust"_s, u"chat"_s}, environment());
+        EXPECT_EQ(trust.status(), 0);
+        EXPECT_TRUE(trust.errors.contains(cause)) << trust.errors.toStdString();
+    }
     QFile::remove(saved + u"/chat.env");
 }
 

@@ -95,6 +95,11 @@ TEST_F(SettingsFiles, HugeStructuresStayWithinBounds)
     EXPECT_EQ(read("x = 'ab'\n" + QByteArray("x = \"#{x}#{x}\"\n").repeated(60) + "a['b'] = x").unknown.size(), 1);
     EXPECT_EQ(read("a['b'] = YAML.load('&a [*a, *a, *a, *a]')").unknown.size(), 1);
     EXPECT_FALSE(read(QByteArray("a.").repeated(50'000) + "a = 1", u"deployment.toml"_s).isRead);
+    EXPECT_FALSE(
+        read("a = ['''\n\"''', {" + QByteArray("a.").repeated(50'000) + "a = \"b\"}]", u"deployment.toml"_s).isRead);
+    EXPECT_TRUE(read("[server]\nallowed = [" + QByteArray("\"10.0.0.1\", '10.0.0.2', ").repeated(200) + "]",
+                     u"deployment.toml"_s)
+                    .isRead);
 }
 
 TEST_F(SettingsFiles, CompareNamesTheKeyAndTheUnclearLines)
