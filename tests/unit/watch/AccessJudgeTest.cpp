@@ -181,7 +181,8 @@ TEST(AccessRoutes, TellTheActivity)
     EXPECT_EQ(activityOf("DELETE", "/api/v4/posts/a"), "");
     EXPECT_EQ(activityOf("GET", "/group/subgroup/project/-/issues"), "issues");
     EXPECT_EQ(activityOf("GET", "/group/project/-/issues/12"), "issues");
-    EXPECT_EQ(activityOf("POST", "/api/v4/jobs/request"), "");
+    EXPECT_EQ(activityOf("POST", "/api/v4/jobs/request"), "pipelines");
+    EXPECT_EQ(activityOf("GET", "/api/v4/jobs/type/ldap_sync"), "") << "Mattermost's own jobs";
     EXPECT_EQ(activityOf("GET", ""), "");
 }
 
