@@ -15,6 +15,7 @@
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/recording/RecordingQueries.h"
+#include "platform/SpareMemory.h"
 #include "report/IncidentReport.h"
 #include "watch/GoroutineBaseline.h"
 
@@ -78,6 +79,7 @@ WatchCommand::~WatchCommand() = default;
 
 Result<void> WatchCommand::start()
 {
+    shareOneHeap();
     const QString link = m_wish.keeps && isOfService(m_wish.recording, m_invocation.file)
                              ? std::exchange(m_wish.recording, {})
                              : QString();
@@ -209,6 +211,10 @@ void WatchCommand::look()
             m_problems = m_engine->problems();
     }
     const ClusterStatePtr state = m_engine->watch().state();
+    if (state->at >= m_trimsAt) {
+        m_trimsAt = state->at + std::chrono::minutes(1);
+        returnFreeMemory();
+    }
     if (!m_invocation.isQuiet && !state->isFirstSweep && state->file->hasProxy()) {
         const QString note =
             accessLogNote(state->target(state->file->proxyId()).facts.inspected[u"access"].toObject(), Wording());

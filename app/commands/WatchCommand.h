@@ -71,6 +71,7 @@ private:
     std::unique_ptr<PageKeeper> m_page;
     ChangeLines m_lines;
     bool m_isOutputLost = false;
+    TimePoint m_trimsAt;
     bool m_isFinished = false;
 };
 

@@ -255,6 +255,7 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
         if (isOpen && writes) {
             isOpen = run(connection, u"PRAGMA journal_mode = WAL"_s, &error) &&
                      run(connection, u"PRAGMA synchronous = NORMAL"_s, &error) &&
+                     run(connection, u"PRAGMA cache_size = -512"_s, &error) && // kB; a writer seldom reads again
                      migrate(connection, schema, *version, &error);
         }
         if (isOpen)

@@ -97,6 +97,15 @@ Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint
     return read;
 }
 
+qint64 fillMark(const QString &folder)
+{
+    const auto database = Database::open(incidentsIn(folder), incidenttables::schema(), Database::Mode::Salvage);
+    if (!database)
+        return -1;
+    QSqlQuery query(database.value()->connection());
+    return query.exec(u"SELECT sum(ended - began) FROM fetched"_s) && query.next() ? query.value(0).toLongLong() : -1;
+}
+
 Result<std::vector<MaintenanceWindow>> maintenance(const QString &folder)
 {
     return readRows(folder, u"maintenance"_s, u"SELECT content FROM maintenance ORDER BY id"_s, maintenanceFrom,

@@ -39,6 +39,9 @@ qint64 lastWatched(const QString &folder, qint64 now);
 /// The spans that overlap the range, with the harm of the incidents, oldest first. Format 1 has none.
 Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
 
+/// Changes whenever a gap is filled from a recorder; -1 if that cannot be read.
+qint64 fillMark(const QString &folder);
+
 Result<std::vector<MaintenanceWindow>> maintenance(const QString &folder);
 
 } // namespace rollcall::storedhistory

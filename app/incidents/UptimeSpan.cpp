@@ -5,7 +5,6 @@
 #include <QJsonArray>
 #include <algorithm>
 #include <array>
-#include <map>
 #include <set>
 
 using namespace Qt::StringLiterals;
@@ -57,8 +56,12 @@ void UptimeSpan::add(const UptimeSpan &other)
     level = std::max(level, other.level);
     basis = std::max(basis, other.basis);
     isPlanned = isPlanned || other.isPlanned;
-    for (const auto list : {&UptimeSpan::seen, &UptimeSpan::failing, &UptimeSpan::slow})
-        (this->*list += other.*list).removeDuplicates();
+    for (const auto list : {&UptimeSpan::seen, &UptimeSpan::failing, &UptimeSpan::slow}) {
+        if ((this->*list).isEmpty())
+            this->*list = other.*list; // shared, not copied
+        else if (!(other.*list).isEmpty())
+            (this->*list += other.*list).removeDuplicates();
+    }
 }
 
 std::vector<UptimeSpan> spansWithin(std::vector<UptimeSpan> spans, qint64 from, qint64 to,
@@ -66,21 +69,22 @@ std::vector<UptimeSpan> spansWithin(std::vector<UptimeSpan> spans, qint64 from, 
 {
     const std::size_t watched = spans.size();
     spans.insert(spans.end(), overlays.begin(), overlays.end());
-    std::map<qint64, std::vector<std::size_t>> edges;
+    std::vector<std::pair<qint64, std::size_t>> edges;
+    edges.reserve(2 * spans.size());
     for (std::size_t i = 0; i < spans.size(); ++i) {
         if (std::max(from, spans[i].from) < std::min(to, spans[i].to)) {
-            edges[std::max(from, spans[i].from)].push_back(i);
-            edges[std::min(to, spans[i].to)].push_back(i);
+            edges.emplace_back(std::max(from, spans[i].from), i);
+            edges.emplace_back(std::min(to, spans[i].to), i);
         }
     }
+    std::ranges::sort(edges);
     std::vector<UptimeSpan> within;
+    within.reserve(edges.size() / 2);
     std::set<std::size_t> begun;
     for (auto edge = edges.begin(); edge != edges.end(); ++edge) {
-        for (const std::size_t i : edge->second) {
-            if (begun.erase(i) == 0)
-                begun.insert(i);
-        }
-        if (begun.empty() || *begun.begin() >= watched)
+        if (begun.erase(edge->second) == 0)
+            begun.insert(edge->second);
+        if (begun.empty() || *begun.begin() >= watched || std::next(edge)->first == edge->first)
             continue;
         UptimeSpan &piece = within.emplace_back(UptimeSpan{edge->first, std::next(edge)->first});
         constexpr std::size_t MostAtOnce = 200;

@@ -10,4 +10,10 @@ namespace rollcall {
 /// memory that the computer has free. Cheap if there is no limit.
 bool hasSpareMemory(qint64 bytes);
 
+// For a process that runs for months. By default, each thread gets a heap that stays as large as it ever was.
+/// Call before threads are started.
+void shareOneHeap();
+/// Gives the heap's unused pages back to the system.
+void returnFreeMemory();
+
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #include "platform/SpareMemory.h"
 
 #include <QFile>
+#include <malloc.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -22,6 +23,21 @@ bool hasSpareMemory(qint64 bytes)
             return false;
     }
     return true;
+}
+
+void shareOneHeap()
+{
+#ifdef __GLIBC__
+    ::mallopt(M_ARENA_MAX, 1);
+    ::mallopt(M_MMAP_THRESHOLD, 256 * 1024); // it would rise, and keep large buffers in the heap
+#endif
+}
+
+void returnFreeMemory()
+{
+#ifdef __GLIBC__
+    ::malloc_trim(0);
+#endif
 }
 
 } // namespace rollcall

@@ -18,7 +18,7 @@ namespace {
 constexpr qint64 SettlesAfter = 1'200'000;
 constexpr qint64 SettleEvery = 300'000;
 /// A window may fill gaps in the past from a recorder.
-constexpr qint64 ReadAllEvery = 3'600'000;
+constexpr qint64 CheckPastEvery = 3'600'000;
 
 /// A window beside this watch stores the same incident under another key.
 Incident *twinAmong(std::span<Incident> known, const Incident &other)
@@ -76,7 +76,7 @@ Result<void> StatusPast::complete(StatusPage &page, const QString &folder)
         recent.push_back(span);
     const bool isStored = !folder.isEmpty() && QFileInfo::exists(storedhistory::incidentsIn(folder));
     Result<void> stored = isStored ? read(folder, page.now, recent) : Result<void>();
-    if (m_readAt == page.now || std::abs(page.now - SettlesAfter - m_settledUntil) >= SettleEvery)
+    if (std::abs(page.now - SettlesAfter - m_settledUntil) >= SettleEvery)
         settle(recent, page.now);
     page.uptime = m_settled;
     std::ranges::copy_if(recent, std::back_inserter(page.uptime),
@@ -87,15 +87,20 @@ Result<void> StatusPast::complete(StatusPage &page, const QString &folder)
 
 Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<UptimeSpan> &spans)
 {
-    const bool readsAll = std::abs(now - m_readAt) >= ReadAllEvery;
+    if (std::abs(now - m_checkedAt) >= CheckPastEvery) {
+        const qint64 mark = storedhistory::fillMark(folder);
+        m_readsAll |= std::exchange(m_fillMark, mark) != mark || now < m_checkedAt;
+        m_checkedAt = now;
+    }
+    const bool readsAll = std::exchange(m_readsAll, false);
     const qint64 from = readsAll ? now - StatusPage::Past.count() : std::min(m_settledUntil, now - SettlesAfter);
     const auto watched = storedhistory::watched(folder, from, now);
     auto stored = storedhistory::outlines(folder, from - (readsAll ? storedhistory::LongestAftermath : 0), now);
     if (!watched || !stored) {
-        m_readAt = 0;
+        m_readsAll = true;
         return watched ? stored.error() : watched.error();
     }
-    m_readAt = readsAll ? now : m_readAt;
+    m_settledUntil = readsAll ? 0 : m_settledUntil;
     spans.insert(spans.end(), watched.value().begin(), watched.value().end());
     QSet<qint64> missing = std::exchange(m_storedOpen, {});
     const std::size_t known = m_incidents.size();
@@ -111,7 +116,7 @@ Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<Upt
     }
     if (readsAll || missing.isEmpty())
         return {};
-    m_readAt = 0; // one has turned out to be long over
+    m_readsAll = true; // one has turned out to be long over
     return read(folder, now, spans);
 }
 

@@ -28,7 +28,9 @@ private:
     std::vector<Incident> m_incidents;
     QSet<qint64> m_storedOpen; ///< ids
     qint64 m_settledUntil = 0;
-    qint64 m_readAt = 0; ///< when all 30 days were last read
+    qint64 m_checkedAt = 0; ///< when the past was last checked for changes
+    qint64 m_fillMark = 0;
+    bool m_readsAll = true; ///< the next time
 };
 
 } // namespace rollcall

@@ -26,7 +26,7 @@ TEST_P(ClockJump, LeavesTheLengthOfAnOutage)
     site.set(u"node-crash:all"_s, false);
     site.runUntilCalm();
 
-    constexpr int Length = 43; // with the nodes' start
+    constexpr int Length = 50; // until the nodes have started and the proxy uses them again
     ASSERT_FALSE(site.alerts.isEmpty());
     EXPECT_NEAR(site.alerts.last()[u"durationSeconds"].toInt(), Length, 5);
     EXPECT_EQ(site.alerts.size(), 2);

@@ -231,6 +231,16 @@ TEST_F(StoredPast, APageThatKeepsItsPastEqualsOneThatReadsIt)
     const std::string whole = html(kept, folder.path());
     EXPECT_THAT(whole, testing::HasSubstr("Outage"));
     EXPECT_EQ(html(kept, {}), whole) << "it needs no file for what is settled";
+
+    const qint64 gap = began - 48 * Hour;
+    IncidentStore store(incidents);
+    bool isFilled = false;
+    const Job job = store.markFetched(u"recorder"_s, {gap, gap + Hour}, {{gap, gap + Hour}},
+                                      [&isFilled](bool isDone) { isFilled = isDone; });
+    ASSERT_TRUE(test::waitFor([&isFilled] { return isFilled; }));
+    maker.clock().sleep(1h);
+    StatusPast fresh;
+    EXPECT_EQ(html(kept, folder.path()), html(fresh, folder.path())) << "after a gap was filled";
 }
 
 } // namespace
