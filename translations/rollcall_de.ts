@@ -6368,34 +6368,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>kein Knoten nennt ein Mitglied: soweit erkennbar, ist dies kein Cluster</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice</source>
-        <translation>
-            <numerusform>{nodes} ist ausgefallen: {reason}, zweimal</numerusform>
-            <numerusform>{nodes} sind ausgefallen: {reason}, zweimal</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
-        <translation>
-            <numerusform>{nodes} ist ausgefallen: {reason}, zweimal in {retryAfterMs}</numerusform>
-            <numerusform>{nodes} sind ausgefallen: {reason}, zweimal in {retryAfterMs}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
-        <translation>
-            <numerusform>{nodes} ist ausgefallen: {reason}, {attempts}-mal hintereinander</numerusform>
-            <numerusform>{nodes} sind ausgefallen: {reason}, {attempts}-mal hintereinander</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}</source>
-        <translation>
-            <numerusform>{nodes} ist ausgefallen: {reason}</numerusform>
-            <numerusform>{nodes} sind ausgefallen: {reason}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes} startet</numerusform>
@@ -17966,10 +17938,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Der Dienst</translation>
     </message>
     <message>
-        <source>{product} is down: no node is running.</source>
-        <translation>{product} ist ausgefallen: Kein Knoten läuft.</translation>
-    </message>
-    <message>
         <source>{product} is down: no node answers.</source>
         <translation>{product} ist ausgefallen: Kein Knoten antwortet.</translation>
     </message>
@@ -19039,6 +19007,221 @@ Eine deny-Zeile, die Ihre Benutzer trifft, oder ein zu niedriges limit_req oder 
     <message>
         <source>These requests are refused, not lost. Check the permissions of the users&apos; roles, then any plugin that may reject them. If it began with a change, undo that change.</source>
         <translation>Diese Anfragen gehen nicht verloren, sie werden abgelehnt. Prüfen Sie die Berechtigungen der Benutzerrollen, dann Plugins, die sie ablehnen könnten. Begann es mit einer Änderung, machen Sie diese rückgängig.</translation>
+    </message>
+    <message>
+        <source>{program} runs, and its port is open on its machine</source>
+        <translation>{program} läuft, und sein Port ist auf seinem Rechner offen</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s machine can connect to {nodes}</source>
+        <translation>der Rechner des Proxys kann sich mit {nodes} verbinden</translation>
+    </message>
+    <message>
+        <source>the public name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>der öffentliche Name führt jetzt zu {leadsTo} statt zu {ledTo}</translation>
+    </message>
+    <message>
+        <source>{product} is down: every node refuses connections.</source>
+        <translation>{product} ist ausgefallen: Alle Knoten lehnen Verbindungen ab.</translation>
+    </message>
+    <message>
+        <source>Users&apos; requests have stopped since the certificate of their address is rejected.</source>
+        <translation>Seit das Zertifikat ihrer Adresse abgelehnt wird, kommen keine Anfragen von Benutzern mehr an.</translation>
+    </message>
+    <message>
+        <source>the login page gives {got} on {nodes}</source>
+        <translation>die Anmeldeseite liefert auf {nodes} {got}</translation>
+    </message>
+    <message>
+        <source>the web app does not load</source>
+        <translation>die Web-App lädt nicht</translation>
+    </message>
+    <message>
+        <source>See whether the web app&apos;s files are there, and readable for the server.
+Missing: copy the folder client again from the release that runs.</source>
+        <translation>Prüfen Sie, ob die Dateien der Web-App vorhanden und für den Server lesbar sind.
+Sie fehlen: Kopieren Sie den Ordner client erneut aus dem laufenden Release.</translation>
+    </message>
+    <message>
+        <source>The API passes the proxy, but the page does not. Check where the proxy sends the path /.</source>
+        <translation>Die API kommt durch den Proxy, die Seite aber nicht. Prüfen Sie, wohin der Proxy den Pfad / leitet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database server {nodes} cannot be reached: {reason}</source>
+        <translation>
+            <numerusform>der Datenbankserver {nodes} ist nicht erreichbar: {reason}</numerusform>
+            <numerusform>die Datenbankserver {nodes} sind nicht erreichbar: {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down</source>
+        <translation>
+            <numerusform>{nodes} ist ausgefallen</numerusform>
+            <numerusform>{nodes} sind ausgefallen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} cannot be reached</source>
+        <translation>
+            <numerusform>{nodes} ist nicht erreichbar</numerusform>
+            <numerusform>{nodes} sind nicht erreichbar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its other ports answer, so it runs. See where it listens.
+Another port or address: correct ServiceSettings.ListenAddress, or the node&apos;s url; port {port}: a firewall rejects the connection; neither: it is still starting.</source>
+        <translation>Seine anderen Ports antworten, also läuft er. Prüfen Sie, wo er lauscht.
+Anderer Port oder andere Adresse: Korrigieren Sie ServiceSettings.ListenAddress oder die url des Knotens; Port {port}: Eine Firewall weist die Verbindung ab; weder noch: Er startet noch.</translation>
+    </message>
+    <message>
+        <source>its name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>ihr Name führt jetzt zu {leadsTo} statt zu {ledTo}</translation>
+    </message>
+    <message>
+        <source>{program} runs, but does not listen on its port</source>
+        <translation>{program} läuft, lauscht aber nicht auf ihrem Port</translation>
+    </message>
+    <message>
+        <source>{program} is not running</source>
+        <translation>{program} läuft nicht</translation>
+    </message>
+    <message>
+        <source>{program} listens, but connections do not get to it</source>
+        <translation>{program} lauscht, aber Verbindungen kommen dort nicht an</translation>
+    </message>
+    <message>
+        <source>the proxy is down</source>
+        <translation>der Proxy ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>the public address does not answer</source>
+        <translation>die öffentliche Adresse antwortet nicht</translation>
+    </message>
+    <message>
+        <source>its name leads elsewhere</source>
+        <translation>Name führt woandershin</translation>
+    </message>
+    <message>
+        <source>does not listen</source>
+        <translation>lauscht nicht</translation>
+    </message>
+    <message>
+        <source>blocked on the way</source>
+        <translation>unterwegs blockiert</translation>
+    </message>
+    <message>
+        <source>See where the name leads, here and on another computer.
+Wrong on both: correct the DNS record; only here: check this computer&apos;s name service and /etc/hosts.</source>
+        <translation>Prüfen Sie hier und auf einem anderen Computer, wohin der Name führt.
+Auf beiden falsch: Korrigieren Sie den DNS-Eintrag; nur hier: Prüfen Sie die Namensauflösung dieses Computers und /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Test its configuration, and start it unless it was stopped on purpose.</source>
+        <translation>Testen Sie seine Konfiguration und starten Sie ihn, sofern er nicht absichtlich gestoppt wurde.</translation>
+    </message>
+    <message>
+        <source>See on which ports it listens.
+Only others: correct its listen line, or check what forwards port {publicPort} to it.</source>
+        <translation>Prüfen Sie, auf welchen Ports er lauscht.
+Nur auf anderen: Korrigieren Sie seine listen-Zeile oder prüfen Sie, was Port {publicPort} an ihn weiterleitet.</translation>
+    </message>
+    <message>
+        <source>See on which address it listens.
+The one that {publicHost} leads to, or all: a firewall or security group blocks port {publicPort}; another: correct its listen line, or the DNS record.</source>
+        <translation>Prüfen Sie, auf welcher Adresse er lauscht.
+Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe blockiert Port {publicPort}; auf einer anderen: Korrigieren Sie seine listen-Zeile oder den DNS-Eintrag.</translation>
+    </message>
+    <message>
+        <source>the proxy cannot connect to {blocked} ({reason}), although this computer can</source>
+        <translation>der Proxy kann sich nicht mit {blocked} verbinden ({reason}), dieser Computer aber schon</translation>
+    </message>
+    <message>
+        <source>cannot connect to {blocked}</source>
+        <translation>keine Verbindung zu {blocked}</translation>
+    </message>
+    <message>
+        <source>Check the firewalls, security groups and routes between the proxy&apos;s machine and {blocked}.</source>
+        <translation>Prüfen Sie die Firewalls, Sicherheitsgruppen und Routen zwischen dem Rechner des Proxys und {blocked}.</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, {attempts} times in a row</source>
+        <translation>{clause}: {why}, {attempts}-mal hintereinander</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice</source>
+        <translation>{clause}: {why}, zweimal</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice in {retryAfterMs}</source>
+        <translation>{clause}: {why}, zweimal in {retryAfterMs}</translation>
+    </message>
+    <message>
+        <source>the login page gave {got} on {nodes}</source>
+        <translation>die Anmeldeseite lieferte auf {nodes} {got}</translation>
+    </message>
+    <message>
+        <source>the proxy could not connect to {blocked}</source>
+        <translation>der Proxy konnte sich nicht mit {blocked} verbinden</translation>
+    </message>
+    <message>
+        <source>the public name led to {leadsTo} instead of {ledTo}</source>
+        <translation>der öffentliche Name führte zu {leadsTo} statt zu {ledTo}</translation>
+    </message>
+    <message>
+        <source>If port {listensOn} is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>Wenn Port {listensOn} gewollt ist, stellen Sie den Proxy und Rollcall darauf um. Korrigieren Sie sonst ServiceSettings.ListenAddress und starten Sie den Server neu.</translation>
+    </message>
+    <message>
+        <source>If that address is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>Wenn diese Adresse gewollt ist, stellen Sie den Proxy und Rollcall darauf um. Korrigieren Sie sonst ServiceSettings.ListenAddress und starten Sie den Server neu.</translation>
+    </message>
+    <message>
+        <source>Look in the proxy&apos;s access log for the path that gets a status from 500 up, and in the server&apos;s log for its error.</source>
+        <translation>Suchen Sie im Zugriffslog des Proxys den Pfad, der einen Status ab 500 bekommt, und im Log des Servers seinen Fehler.</translation>
+    </message>
+    <message>
+        <source>Open the site in a private window. Check that the folder client of the installation is complete, and where the proxy sends the path /.</source>
+        <translation>Öffnen Sie die Site in einem privaten Fenster. Prüfen Sie, ob der Ordner client der Installation vollständig ist und wohin der Proxy den Pfad / leitet.</translation>
+    </message>
+    <message>
+        <source>Other requests</source>
+        <translation>Andere Anfragen</translation>
+    </message>
+    <message>
+        <source>Web app</source>
+        <translation>Web-App</translation>
+    </message>
+    <message>
+        <source>one kind of request keeps failing</source>
+        <translation>eine Art von Anfrage schlägt immer wieder fehl</translation>
+    </message>
+    <message>
+        <source>one kind of request kept failing</source>
+        <translation>eine Art von Anfrage schlug immer wieder fehl</translation>
+    </message>
+    <message>
+        <source>process {pid} ({program}) has port {port} only on another address, {only}</source>
+        <translation>Prozess {pid} ({program}) belegt Port {port} nur auf einer anderen Adresse, {only}</translation>
+    </message>
+    <message>
+        <source>the server listens on another port</source>
+        <translation>der Server lauscht auf einem anderen Port</translation>
+    </message>
+    <message>
+        <source>the server listens only on another address</source>
+        <translation>der Server lauscht nur auf einer anderen Adresse</translation>
+    </message>
+    <message>
+        <source>the server on {node} listens only on {only}</source>
+        <translation>der Server auf {node} lauscht nur auf {only}</translation>
+    </message>
+    <message>
+        <source>the web app did not load</source>
+        <translation>die Web-App lud nicht</translation>
+    </message>
+    <message>
+        <source>the web app does not always load</source>
+        <translation>die Web-App lädt nicht immer</translation>
     </message>
 </context>
 <context>

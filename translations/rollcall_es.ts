@@ -8783,34 +8783,6 @@ Para distinguirlos, ponga en ClusterSettings.OverrideHostname de cada nodo su no
         <translation>sin clúster</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice</source>
-        <translation>
-            <numerusform>{nodes} está caído: {reason}, dos veces</numerusform>
-            <numerusform>{nodes} están caídos: {reason}, dos veces</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
-        <translation>
-            <numerusform>{nodes} está caído: {reason}, dos veces en {retryAfterMs}</numerusform>
-            <numerusform>{nodes} están caídos: {reason}, dos veces en {retryAfterMs}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
-        <translation>
-            <numerusform>{nodes} está caído: {reason}, {attempts} veces seguidas</numerusform>
-            <numerusform>{nodes} están caídos: {reason}, {attempts} veces seguidas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}</source>
-        <translation>
-            <numerusform>{nodes} está caído: {reason}</numerusform>
-            <numerusform>{nodes} están caídos: {reason}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes} está arrancando</numerusform>
@@ -17966,10 +17938,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>El servicio</translation>
     </message>
     <message>
-        <source>{product} is down: no node is running.</source>
-        <translation>{product} está caído: no hay ningún nodo en marcha.</translation>
-    </message>
-    <message>
         <source>{product} is down: no node answers.</source>
         <translation>{product} está caído: ningún nodo responde.</translation>
     </message>
@@ -19039,6 +19007,221 @@ Una línea deny que afecta a sus usuarios, o un limit_req o limit_conn demasiado
     <message>
         <source>These requests are refused, not lost. Check the permissions of the users&apos; roles, then any plugin that may reject them. If it began with a change, undo that change.</source>
         <translation>Estas solicitudes no se pierden, sino que se rechazan. Revise los permisos de los roles de los usuarios y, después, los plugins que puedan rechazarlas. Si empezó con un cambio, deshágalo.</translation>
+    </message>
+    <message>
+        <source>{program} runs, and its port is open on its machine</source>
+        <translation>{program} está en marcha y su puerto está abierto en su máquina</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s machine can connect to {nodes}</source>
+        <translation>la máquina del proxy puede conectar con {nodes}</translation>
+    </message>
+    <message>
+        <source>the public name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>el nombre público apunta ahora a {leadsTo} en lugar de {ledTo}</translation>
+    </message>
+    <message>
+        <source>{product} is down: every node refuses connections.</source>
+        <translation>{product} está caído: todos los nodos rechazan las conexiones.</translation>
+    </message>
+    <message>
+        <source>Users&apos; requests have stopped since the certificate of their address is rejected.</source>
+        <translation>Las solicitudes de los usuarios han cesado desde que se rechaza el certificado de su dirección.</translation>
+    </message>
+    <message>
+        <source>the login page gives {got} on {nodes}</source>
+        <translation>la página de inicio de sesión devuelve {got} en {nodes}</translation>
+    </message>
+    <message>
+        <source>the web app does not load</source>
+        <translation>la aplicación web no carga</translation>
+    </message>
+    <message>
+        <source>See whether the web app&apos;s files are there, and readable for the server.
+Missing: copy the folder client again from the release that runs.</source>
+        <translation>Compruebe si los archivos de la aplicación web están y el servidor puede leerlos.
+Faltan: vuelva a copiar la carpeta client de la versión en uso.</translation>
+    </message>
+    <message>
+        <source>The API passes the proxy, but the page does not. Check where the proxy sends the path /.</source>
+        <translation>La API atraviesa el proxy, pero la página no. Compruebe adónde envía el proxy la ruta /.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database server {nodes} cannot be reached: {reason}</source>
+        <translation>
+            <numerusform>no se puede conectar con el servidor de base de datos {nodes}: {reason}</numerusform>
+            <numerusform>no se puede conectar con los servidores de base de datos {nodes}: {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down</source>
+        <translation>
+            <numerusform>{nodes} está caído</numerusform>
+            <numerusform>{nodes} están caídos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} cannot be reached</source>
+        <translation>
+            <numerusform>{nodes} no está accesible</numerusform>
+            <numerusform>{nodes} no están accesibles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its other ports answer, so it runs. See where it listens.
+Another port or address: correct ServiceSettings.ListenAddress, or the node&apos;s url; port {port}: a firewall rejects the connection; neither: it is still starting.</source>
+        <translation>Sus otros puertos responden, así que está en marcha. Compruebe dónde escucha.
+Otro puerto u otra dirección: corrija ServiceSettings.ListenAddress o la url del nodo; el puerto {port}: un cortafuegos rechaza la conexión; ninguno: aún se está iniciando.</translation>
+    </message>
+    <message>
+        <source>its name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>su nombre apunta ahora a {leadsTo} en lugar de {ledTo}</translation>
+    </message>
+    <message>
+        <source>{program} runs, but does not listen on its port</source>
+        <translation>{program} está en marcha, pero no escucha en su puerto</translation>
+    </message>
+    <message>
+        <source>{program} is not running</source>
+        <translation>{program} no está en marcha</translation>
+    </message>
+    <message>
+        <source>{program} listens, but connections do not get to it</source>
+        <translation>{program} escucha, pero las conexiones no le llegan</translation>
+    </message>
+    <message>
+        <source>the proxy is down</source>
+        <translation>el proxy está caído</translation>
+    </message>
+    <message>
+        <source>the public address does not answer</source>
+        <translation>la dirección pública no responde</translation>
+    </message>
+    <message>
+        <source>its name leads elsewhere</source>
+        <translation>su nombre apunta a otro sitio</translation>
+    </message>
+    <message>
+        <source>does not listen</source>
+        <translation>no escucha</translation>
+    </message>
+    <message>
+        <source>blocked on the way</source>
+        <translation>bloqueado por el camino</translation>
+    </message>
+    <message>
+        <source>See where the name leads, here and on another computer.
+Wrong on both: correct the DNS record; only here: check this computer&apos;s name service and /etc/hosts.</source>
+        <translation>Compruebe adónde apunta el nombre, aquí y en otro equipo.
+Mal en ambos: corrija el registro DNS; solo aquí: revise la resolución de nombres de este equipo y /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Test its configuration, and start it unless it was stopped on purpose.</source>
+        <translation>Pruebe su configuración e inícielo, salvo que se haya detenido a propósito.</translation>
+    </message>
+    <message>
+        <source>See on which ports it listens.
+Only others: correct its listen line, or check what forwards port {publicPort} to it.</source>
+        <translation>Compruebe en qué puertos escucha.
+Solo en otros: corrija su línea listen o revise qué le reenvía el puerto {publicPort}.</translation>
+    </message>
+    <message>
+        <source>See on which address it listens.
+The one that {publicHost} leads to, or all: a firewall or security group blocks port {publicPort}; another: correct its listen line, or the DNS record.</source>
+        <translation>Compruebe en qué dirección escucha.
+En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea el puerto {publicPort}; en otra: corrija su línea listen o el registro DNS.</translation>
+    </message>
+    <message>
+        <source>the proxy cannot connect to {blocked} ({reason}), although this computer can</source>
+        <translation>el proxy no puede conectar con {blocked} ({reason}), aunque este equipo sí</translation>
+    </message>
+    <message>
+        <source>cannot connect to {blocked}</source>
+        <translation>sin conexión con {blocked}</translation>
+    </message>
+    <message>
+        <source>Check the firewalls, security groups and routes between the proxy&apos;s machine and {blocked}.</source>
+        <translation>Revise los cortafuegos, los grupos de seguridad y las rutas entre la máquina del proxy y {blocked}.</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, {attempts} times in a row</source>
+        <translation>{clause}: {why}, {attempts} veces seguidas</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice</source>
+        <translation>{clause}: {why}, dos veces</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice in {retryAfterMs}</source>
+        <translation>{clause}: {why}, dos veces en {retryAfterMs}</translation>
+    </message>
+    <message>
+        <source>the login page gave {got} on {nodes}</source>
+        <translation>la página de inicio de sesión devolvía {got} en {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy could not connect to {blocked}</source>
+        <translation>el proxy no podía conectar con {blocked}</translation>
+    </message>
+    <message>
+        <source>the public name led to {leadsTo} instead of {ledTo}</source>
+        <translation>el nombre público apuntaba a {leadsTo} en lugar de {ledTo}</translation>
+    </message>
+    <message>
+        <source>If port {listensOn} is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>Si el puerto {listensOn} es el deseado, apunte a él el proxy y Rollcall. Si no, corrija ServiceSettings.ListenAddress y reinicie el servidor.</translation>
+    </message>
+    <message>
+        <source>If that address is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>Si esa dirección es la deseada, apunte a ella el proxy y Rollcall. Si no, corrija ServiceSettings.ListenAddress y reinicie el servidor.</translation>
+    </message>
+    <message>
+        <source>Look in the proxy&apos;s access log for the path that gets a status from 500 up, and in the server&apos;s log for its error.</source>
+        <translation>Busque en el registro de accesos del proxy la ruta que recibe un estado de 500 o más, y su error en el registro del servidor.</translation>
+    </message>
+    <message>
+        <source>Open the site in a private window. Check that the folder client of the installation is complete, and where the proxy sends the path /.</source>
+        <translation>Abra el sitio en una ventana privada. Compruebe que la carpeta client de la instalación está completa y adónde envía el proxy la ruta /.</translation>
+    </message>
+    <message>
+        <source>Other requests</source>
+        <translation>Otras solicitudes</translation>
+    </message>
+    <message>
+        <source>Web app</source>
+        <translation>App web</translation>
+    </message>
+    <message>
+        <source>one kind of request keeps failing</source>
+        <translation>un tipo de solicitud falla una y otra vez</translation>
+    </message>
+    <message>
+        <source>one kind of request kept failing</source>
+        <translation>un tipo de solicitud fallaba una y otra vez</translation>
+    </message>
+    <message>
+        <source>process {pid} ({program}) has port {port} only on another address, {only}</source>
+        <translation>el proceso {pid} ({program}) solo ocupa el puerto {port} en otra dirección, {only}</translation>
+    </message>
+    <message>
+        <source>the server listens on another port</source>
+        <translation>el servidor escucha en otro puerto</translation>
+    </message>
+    <message>
+        <source>the server listens only on another address</source>
+        <translation>el servidor solo escucha en otra dirección</translation>
+    </message>
+    <message>
+        <source>the server on {node} listens only on {only}</source>
+        <translation>el servidor de {node} solo escucha en {only}</translation>
+    </message>
+    <message>
+        <source>the web app did not load</source>
+        <translation>la aplicación web no cargaba</translation>
+    </message>
+    <message>
+        <source>the web app does not always load</source>
+        <translation>la aplicación web no siempre carga</translation>
     </message>
 </context>
 <context>

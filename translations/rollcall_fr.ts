@@ -4814,11 +4814,11 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>the environment variable %1 is not set, and %2 cannot be read: %3</source>
-        <translation>la variable d’environnement %1 n’est pas définie, et %2 ne peut pas être lu : %3</translation>
+        <translation>la variable d’environnement %1 n’est pas définie, et %2 ne peut pas être lu&#xa0;: %3</translation>
     </message>
     <message>
         <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
-        <translation>la variable d’environnement %1 n’est pas définie ; dans %2, supprimez le mot « export » qui la précède</translation>
+        <translation>la variable d’environnement %1 n’est pas définie&#xa0;; dans %2, supprimez le mot «&#xa0;export&#xa0;» qui la précède</translation>
     </message>
 </context>
 <context>
@@ -8781,34 +8781,6 @@ Pour les distinguer, réglez ClusterSettings.OverrideHostname de chaque nœud su
     <message>
         <source>not clustered</source>
         <translation>pas en cluster</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice</source>
-        <translation>
-            <numerusform>{nodes} est en panne&#xa0;: {reason}, deux fois</numerusform>
-            <numerusform>{nodes} sont en panne&#xa0;: {reason}, deux fois</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
-        <translation>
-            <numerusform>{nodes} est en panne&#xa0;: {reason}, deux fois en {retryAfterMs}</numerusform>
-            <numerusform>{nodes} sont en panne&#xa0;: {reason}, deux fois en {retryAfterMs}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
-        <translation>
-            <numerusform>{nodes} est en panne&#xa0;: {reason}, {attempts} fois de suite</numerusform>
-            <numerusform>{nodes} sont en panne&#xa0;: {reason}, {attempts} fois de suite</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}</source>
-        <translation>
-            <numerusform>{nodes} est en panne&#xa0;: {reason}</numerusform>
-            <numerusform>{nodes} sont en panne&#xa0;: {reason}</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>{nodes} is starting</source>
@@ -17966,10 +17938,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Le service</translation>
     </message>
     <message>
-        <source>{product} is down: no node is running.</source>
-        <translation>{product} est en panne&#xa0;: aucun nœud ne tourne.</translation>
-    </message>
-    <message>
         <source>{product} is down: no node answers.</source>
         <translation>{product} est en panne&#xa0;: aucun nœud ne répond.</translation>
     </message>
@@ -19039,6 +19007,221 @@ Une ligne deny qui couvre vos utilisateurs, ou un limit_req ou limit_conn trop b
     <message>
         <source>These requests are refused, not lost. Check the permissions of the users&apos; roles, then any plugin that may reject them. If it began with a change, undo that change.</source>
         <translation>Ces requêtes ne sont pas perdues, mais refusées. Vérifiez les autorisations des rôles des utilisateurs, puis les plugins susceptibles de les rejeter. Si tout a commencé par une modification, annulez-la.</translation>
+    </message>
+    <message>
+        <source>{program} runs, and its port is open on its machine</source>
+        <translation>{program} tourne, et son port est ouvert sur sa machine</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s machine can connect to {nodes}</source>
+        <translation>la machine du proxy peut se connecter à {nodes}</translation>
+    </message>
+    <message>
+        <source>the public name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>le nom public pointe désormais vers {leadsTo} au lieu de {ledTo}</translation>
+    </message>
+    <message>
+        <source>{product} is down: every node refuses connections.</source>
+        <translation>{product} est en panne&#xa0;: tous les nœuds refusent les connexions.</translation>
+    </message>
+    <message>
+        <source>Users&apos; requests have stopped since the certificate of their address is rejected.</source>
+        <translation>Les requêtes des utilisateurs ont cessé depuis que le certificat de leur adresse est rejeté.</translation>
+    </message>
+    <message>
+        <source>the login page gives {got} on {nodes}</source>
+        <translation>la page de connexion renvoie {got} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the web app does not load</source>
+        <translation>l’application web ne se charge pas</translation>
+    </message>
+    <message>
+        <source>See whether the web app&apos;s files are there, and readable for the server.
+Missing: copy the folder client again from the release that runs.</source>
+        <translation>Vérifiez que les fichiers de l’application web sont présents et lisibles par le serveur.
+Absents&#xa0;: recopiez le dossier client depuis la version en service.</translation>
+    </message>
+    <message>
+        <source>The API passes the proxy, but the page does not. Check where the proxy sends the path /.</source>
+        <translation>L’API passe le proxy, mais pas la page. Vérifiez où le proxy envoie le chemin /.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database server {nodes} cannot be reached: {reason}</source>
+        <translation>
+            <numerusform>le serveur de base {nodes} est injoignable&#xa0;: {reason}</numerusform>
+            <numerusform>les serveurs de base {nodes} sont injoignables&#xa0;: {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down</source>
+        <translation>
+            <numerusform>{nodes} est en panne</numerusform>
+            <numerusform>{nodes} sont en panne</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} cannot be reached</source>
+        <translation>
+            <numerusform>{nodes} est injoignable</numerusform>
+            <numerusform>{nodes} sont injoignables</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its other ports answer, so it runs. See where it listens.
+Another port or address: correct ServiceSettings.ListenAddress, or the node&apos;s url; port {port}: a firewall rejects the connection; neither: it is still starting.</source>
+        <translation>Ses autres ports répondent, donc il tourne. Vérifiez où il écoute.
+Un autre port ou une autre adresse&#xa0;: corrigez ServiceSettings.ListenAddress ou l’url du nœud&#xa0;; le port {port}&#xa0;: un pare-feu rejette la connexion&#xa0;; ni l’un ni l’autre&#xa0;: il démarre encore.</translation>
+    </message>
+    <message>
+        <source>its name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>son nom pointe désormais vers {leadsTo} au lieu de {ledTo}</translation>
+    </message>
+    <message>
+        <source>{program} runs, but does not listen on its port</source>
+        <translation>{program} tourne, mais n’écoute pas sur son port</translation>
+    </message>
+    <message>
+        <source>{program} is not running</source>
+        <translation>{program} ne tourne pas</translation>
+    </message>
+    <message>
+        <source>{program} listens, but connections do not get to it</source>
+        <translation>{program} écoute, mais les connexions ne lui parviennent pas</translation>
+    </message>
+    <message>
+        <source>the proxy is down</source>
+        <translation>le proxy est en panne</translation>
+    </message>
+    <message>
+        <source>the public address does not answer</source>
+        <translation>l’adresse publique ne répond pas</translation>
+    </message>
+    <message>
+        <source>its name leads elsewhere</source>
+        <translation>son nom pointe ailleurs</translation>
+    </message>
+    <message>
+        <source>does not listen</source>
+        <translation>n’écoute pas</translation>
+    </message>
+    <message>
+        <source>blocked on the way</source>
+        <translation>bloqué en chemin</translation>
+    </message>
+    <message>
+        <source>See where the name leads, here and on another computer.
+Wrong on both: correct the DNS record; only here: check this computer&apos;s name service and /etc/hosts.</source>
+        <translation>Vérifiez vers quoi pointe le nom, ici et sur un autre ordinateur.
+Faux sur les deux&#xa0;: corrigez l’enregistrement DNS&#xa0;; seulement ici&#xa0;: vérifiez la résolution de noms de cet ordinateur et /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Test its configuration, and start it unless it was stopped on purpose.</source>
+        <translation>Testez sa configuration et démarrez-le, sauf s’il a été arrêté exprès.</translation>
+    </message>
+    <message>
+        <source>See on which ports it listens.
+Only others: correct its listen line, or check what forwards port {publicPort} to it.</source>
+        <translation>Vérifiez sur quels ports il écoute.
+Seulement sur d’autres&#xa0;: corrigez sa ligne listen, ou vérifiez ce qui lui transmet le port {publicPort}.</translation>
+    </message>
+    <message>
+        <source>See on which address it listens.
+The one that {publicHost} leads to, or all: a firewall or security group blocks port {publicPort}; another: correct its listen line, or the DNS record.</source>
+        <translation>Vérifiez sur quelle adresse il écoute.
+Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité bloque le port {publicPort}&#xa0;; une autre&#xa0;: corrigez sa ligne listen ou l’enregistrement DNS.</translation>
+    </message>
+    <message>
+        <source>the proxy cannot connect to {blocked} ({reason}), although this computer can</source>
+        <translation>le proxy ne peut pas se connecter à {blocked} ({reason}), alors que cet ordinateur le peut</translation>
+    </message>
+    <message>
+        <source>cannot connect to {blocked}</source>
+        <translation>pas de connexion à {blocked}</translation>
+    </message>
+    <message>
+        <source>Check the firewalls, security groups and routes between the proxy&apos;s machine and {blocked}.</source>
+        <translation>Vérifiez les pare-feu, les groupes de sécurité et les routes entre la machine du proxy et {blocked}.</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, {attempts} times in a row</source>
+        <translation>{clause}&#xa0;: {why}, {attempts} fois de suite</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice</source>
+        <translation>{clause}&#xa0;: {why}, deux fois</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice in {retryAfterMs}</source>
+        <translation>{clause}&#xa0;: {why}, deux fois en {retryAfterMs}</translation>
+    </message>
+    <message>
+        <source>the login page gave {got} on {nodes}</source>
+        <translation>la page de connexion renvoyait {got} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy could not connect to {blocked}</source>
+        <translation>le proxy ne pouvait pas se connecter à {blocked}</translation>
+    </message>
+    <message>
+        <source>the public name led to {leadsTo} instead of {ledTo}</source>
+        <translation>le nom public pointait vers {leadsTo} au lieu de {ledTo}</translation>
+    </message>
+    <message>
+        <source>If port {listensOn} is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>Si le port {listensOn} est voulu, faites-y pointer le proxy et Rollcall. Sinon, corrigez ServiceSettings.ListenAddress et redémarrez le serveur.</translation>
+    </message>
+    <message>
+        <source>If that address is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>Si cette adresse est voulue, faites-y pointer le proxy et Rollcall. Sinon, corrigez ServiceSettings.ListenAddress et redémarrez le serveur.</translation>
+    </message>
+    <message>
+        <source>Look in the proxy&apos;s access log for the path that gets a status from 500 up, and in the server&apos;s log for its error.</source>
+        <translation>Cherchez dans le journal d’accès du proxy le chemin qui reçoit un statut de 500 ou plus, et son erreur dans le journal du serveur.</translation>
+    </message>
+    <message>
+        <source>Open the site in a private window. Check that the folder client of the installation is complete, and where the proxy sends the path /.</source>
+        <translation>Ouvrez le site dans une fenêtre privée. Vérifiez que le dossier client de l’installation est complet, et où le proxy envoie le chemin /.</translation>
+    </message>
+    <message>
+        <source>Other requests</source>
+        <translation>Autres requêtes</translation>
+    </message>
+    <message>
+        <source>Web app</source>
+        <translation>Appli web</translation>
+    </message>
+    <message>
+        <source>one kind of request keeps failing</source>
+        <translation>un type de requête échoue sans cesse</translation>
+    </message>
+    <message>
+        <source>one kind of request kept failing</source>
+        <translation>un type de requête échouait sans cesse</translation>
+    </message>
+    <message>
+        <source>process {pid} ({program}) has port {port} only on another address, {only}</source>
+        <translation>le processus {pid} ({program}) n’occupe le port {port} que sur une autre adresse, {only}</translation>
+    </message>
+    <message>
+        <source>the server listens on another port</source>
+        <translation>le serveur écoute sur un autre port</translation>
+    </message>
+    <message>
+        <source>the server listens only on another address</source>
+        <translation>le serveur n’écoute que sur une autre adresse</translation>
+    </message>
+    <message>
+        <source>the server on {node} listens only on {only}</source>
+        <translation>le serveur de {node} n’écoute que sur {only}</translation>
+    </message>
+    <message>
+        <source>the web app did not load</source>
+        <translation>l’application web ne se chargeait pas</translation>
+    </message>
+    <message>
+        <source>the web app does not always load</source>
+        <translation>l’application web ne se charge pas toujours</translation>
     </message>
 </context>
 <context>

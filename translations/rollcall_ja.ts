@@ -8648,30 +8648,6 @@ To have them told apart, set ClusterSettings.OverrideHostname of each node to it
         <translation>クラスター未構成</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice</source>
-        <translation>
-            <numerusform>{nodes}がダウンしています（{reason}、2回）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
-        <translation>
-            <numerusform>{nodes}がダウンしています（{reason}、{retryAfterMs}の間に2回）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
-        <translation>
-            <numerusform>{nodes}がダウンしています（{reason}、{attempts}回連続）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} is down: {reason}</source>
-        <translation>
-            <numerusform>{nodes}がダウンしています（{reason}）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>{nodes} is starting</source>
         <translation>
             <numerusform>{nodes}は起動中です</numerusform>
@@ -17754,10 +17730,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>サービス</translation>
     </message>
     <message>
-        <source>{product} is down: no node is running.</source>
-        <translation>{product}がダウンしています。稼働中のノードがありません。</translation>
-    </message>
-    <message>
         <source>{product} is down: no node answers.</source>
         <translation>{product}がダウンしています。応答するノードがありません。</translation>
     </message>
@@ -18816,6 +18788,218 @@ A deny line that covers your users, or a limit_req or limit_conn that is too low
     <message>
         <source>These requests are refused, not lost. Check the permissions of the users&apos; roles, then any plugin that may reject them. If it began with a change, undo that change.</source>
         <translation>これらのリクエストは失われたのではなく、拒否されています。ユーザーのロールの権限を確認し、次に拒否している可能性のあるプラグインを確認してください。変更がきっかけであれば、元に戻してください。</translation>
+    </message>
+    <message>
+        <source>{program} runs, and its port is open on its machine</source>
+        <translation>{program} は稼働しており、そのマシン上でポートも開いています</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s machine can connect to {nodes}</source>
+        <translation>プロキシのマシンから {nodes} に接続できます</translation>
+    </message>
+    <message>
+        <source>the public name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>公開名の解決先が {ledTo} から {leadsTo} に変わっています</translation>
+    </message>
+    <message>
+        <source>{product} is down: every node refuses connections.</source>
+        <translation>{product}がダウンしています。すべてのノードが接続を拒否しています。</translation>
+    </message>
+    <message>
+        <source>Users&apos; requests have stopped since the certificate of their address is rejected.</source>
+        <translation>ユーザー向けアドレスの証明書が拒否されるようになってから、ユーザーのリクエストが途絶えています。</translation>
+    </message>
+    <message>
+        <source>the login page gives {got} on {nodes}</source>
+        <translation>{nodes} のログインページが {got} を返します</translation>
+    </message>
+    <message>
+        <source>the web app does not load</source>
+        <translation>Web アプリを読み込めません</translation>
+    </message>
+    <message>
+        <source>See whether the web app&apos;s files are there, and readable for the server.
+Missing: copy the folder client again from the release that runs.</source>
+        <translation>Web アプリのファイルが存在し、サーバーから読み取れるか確認します。
+存在しない場合: 稼働中のリリースから client フォルダーをコピーし直します。</translation>
+    </message>
+    <message>
+        <source>The API passes the proxy, but the page does not. Check where the proxy sends the path /.</source>
+        <translation>API はプロキシを通過しますが、ページは通過しません。プロキシがパス / をどこへ送っているか確認してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database server {nodes} cannot be reached: {reason}</source>
+        <translation>
+            <numerusform>データベースサーバー {nodes} に到達できません: {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down</source>
+        <translation>
+            <numerusform>{nodes}がダウンしています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} cannot be reached</source>
+        <translation>
+            <numerusform>{nodes}に到達できません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its other ports answer, so it runs. See where it listens.
+Another port or address: correct ServiceSettings.ListenAddress, or the node&apos;s url; port {port}: a firewall rejects the connection; neither: it is still starting.</source>
+        <translation>他のポートは応答しているため、稼働はしています。待ち受け先を確認します。
+別のポートやアドレスの場合: ServiceSettings.ListenAddress かノードの url を修正します。ポート {port} の場合: ファイアウォールが接続を拒否しています。どちらでもない場合: まだ起動中です。</translation>
+    </message>
+    <message>
+        <source>its name now leads to {leadsTo} instead of {ledTo}</source>
+        <translation>名前の解決先が {ledTo} から {leadsTo} に変わっています</translation>
+    </message>
+    <message>
+        <source>{program} runs, but does not listen on its port</source>
+        <translation>{program} は稼働していますが、そのポートで待ち受けていません</translation>
+    </message>
+    <message>
+        <source>{program} is not running</source>
+        <translation>{program} が稼働していません</translation>
+    </message>
+    <message>
+        <source>{program} listens, but connections do not get to it</source>
+        <translation>{program} は待ち受けていますが、接続が届きません</translation>
+    </message>
+    <message>
+        <source>the proxy is down</source>
+        <translation>プロキシがダウンしています</translation>
+    </message>
+    <message>
+        <source>the public address does not answer</source>
+        <translation>公開アドレスが応答しません</translation>
+    </message>
+    <message>
+        <source>its name leads elsewhere</source>
+        <translation>名前の解決先が変化</translation>
+    </message>
+    <message>
+        <source>does not listen</source>
+        <translation>待ち受けなし</translation>
+    </message>
+    <message>
+        <source>blocked on the way</source>
+        <translation>経路上で遮断</translation>
+    </message>
+    <message>
+        <source>See where the name leads, here and on another computer.
+Wrong on both: correct the DNS record; only here: check this computer&apos;s name service and /etc/hosts.</source>
+        <translation>このコンピューターと別のコンピューターで、名前の解決先を確認します。
+両方で誤っている場合: DNS レコードを修正します。ここだけの場合: このコンピューターの名前解決と /etc/hosts を確認します。</translation>
+    </message>
+    <message>
+        <source>Test its configuration, and start it unless it was stopped on purpose.</source>
+        <translation>意図して停止したのでなければ、設定をテストして起動します。</translation>
+    </message>
+    <message>
+        <source>See on which ports it listens.
+Only others: correct its listen line, or check what forwards port {publicPort} to it.</source>
+        <translation>待ち受けているポートを確認します。
+他のポートだけの場合: listen 行を修正するか、ポート {publicPort} を転送している仕組みを確認します。</translation>
+    </message>
+    <message>
+        <source>See on which address it listens.
+The one that {publicHost} leads to, or all: a firewall or security group blocks port {publicPort}; another: correct its listen line, or the DNS record.</source>
+        <translation>待ち受けているアドレスを確認します。
+{publicHost} の解決先またはすべてのアドレスの場合: ファイアウォールかセキュリティグループがポート {publicPort} を遮断しています。別のアドレスの場合: listen 行か DNS レコードを修正します。</translation>
+    </message>
+    <message>
+        <source>the proxy cannot connect to {blocked} ({reason}), although this computer can</source>
+        <translation>このコンピューターからは接続できますが、プロキシから {blocked} に接続できません（{reason}）</translation>
+    </message>
+    <message>
+        <source>cannot connect to {blocked}</source>
+        <translation>{blocked} に接続不可</translation>
+    </message>
+    <message>
+        <source>Check the firewalls, security groups and routes between the proxy&apos;s machine and {blocked}.</source>
+        <translation>プロキシのマシンと {blocked} の間のファイアウォール、セキュリティグループ、経路を確認してください。</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, {attempts} times in a row</source>
+        <translation>{clause}（{why}、{attempts}回連続）</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice</source>
+        <translation>{clause}（{why}、2回）</translation>
+    </message>
+    <message>
+        <source>{clause}: {why}, twice in {retryAfterMs}</source>
+        <translation>{clause}（{why}、{retryAfterMs}の間に2回）</translation>
+    </message>
+    <message>
+        <source>the login page gave {got} on {nodes}</source>
+        <translation>{nodes} のログインページが {got} を返しました</translation>
+    </message>
+    <message>
+        <source>the proxy could not connect to {blocked}</source>
+        <translation>プロキシから {blocked} に接続できませんでした</translation>
+    </message>
+    <message>
+        <source>the public name led to {leadsTo} instead of {ledTo}</source>
+        <translation>公開名が {ledTo} ではなく {leadsTo} に解決されていました</translation>
+    </message>
+    <message>
+        <source>If port {listensOn} is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>ポート {listensOn} が意図したものなら、プロキシと Rollcall の接続先をそこに変更します。そうでなければ ServiceSettings.ListenAddress を修正し、サーバーを再起動します。</translation>
+    </message>
+    <message>
+        <source>If that address is intended, point the proxy and Rollcall to it. Otherwise correct ServiceSettings.ListenAddress, and restart the server.</source>
+        <translation>そのアドレスが意図したものなら、プロキシと Rollcall の接続先をそこに変更します。そうでなければ ServiceSettings.ListenAddress を修正し、サーバーを再起動します。</translation>
+    </message>
+    <message>
+        <source>Look in the proxy&apos;s access log for the path that gets a status from 500 up, and in the server&apos;s log for its error.</source>
+        <translation>プロキシのアクセスログで 500 以上のステータスになっているパスを探し、サーバーのログでそのエラーを確認してください。</translation>
+    </message>
+    <message>
+        <source>Open the site in a private window. Check that the folder client of the installation is complete, and where the proxy sends the path /.</source>
+        <translation>プライベートウィンドウでサイトを開いてください。インストール先の client フォルダーが揃っているか、プロキシがパス / をどこへ送っているかを確認します。</translation>
+    </message>
+    <message>
+        <source>Other requests</source>
+        <translation>その他のリクエスト</translation>
+    </message>
+    <message>
+        <source>Web app</source>
+        <translation>Web アプリ</translation>
+    </message>
+    <message>
+        <source>one kind of request keeps failing</source>
+        <translation>ある種類のリクエストが失敗し続けています</translation>
+    </message>
+    <message>
+        <source>one kind of request kept failing</source>
+        <translation>ある種類のリクエストが失敗し続けました</translation>
+    </message>
+    <message>
+        <source>process {pid} ({program}) has port {port} only on another address, {only}</source>
+        <translation>プロセス {pid}（{program}）がポート {port} を使っているのは別のアドレス {only} だけです</translation>
+    </message>
+    <message>
+        <source>the server listens on another port</source>
+        <translation>サーバーが別のポートで待ち受けています</translation>
+    </message>
+    <message>
+        <source>the server listens only on another address</source>
+        <translation>サーバーが別のアドレスでのみ待ち受けています</translation>
+    </message>
+    <message>
+        <source>the server on {node} listens only on {only}</source>
+        <translation>{node} のサーバーは {only} でのみ待ち受けています</translation>
+    </message>
+    <message>
+        <source>the web app did not load</source>
+        <translation>Web アプリを読み込めませんでした</translation>
+    </message>
+    <message>
+        <source>the web app does not always load</source>
+        <translation>Web アプリを読み込めないことがあります</translation>
     </message>
 </context>
 <context>

@@ -198,7 +198,11 @@ HttpAnswer DemoNode::answer(const HttpQuestion &question)
     if (!path.startsWith("/api/")) {
         if (!isGet)
             return notFound(question);
-        return recorded("login-page");
+        HttpAnswer page = recorded("login-page"); // of a server without the web app's files
+        page.statusLine = "HTTP/1.1 200 OK";
+        page.setHeader("Content-Type", "text/html; charset=utf-8");
+        page.setBody("<!doctype html><html><head><title>Mattermost</title></head><body></body></html>\n");
+        return page;
     }
     if (question.method == "POST" && path == "/api/v4/users/login")
         return login(question);

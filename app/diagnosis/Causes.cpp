@@ -208,6 +208,10 @@ bool followsInFiles(const Finding &effect, const Finding &cause)
         return effect.evidence.contains(u"onlyStatus") &&
                effect.evidence[u"status"] == cause.evidence[u"proxyStatus"] && overlapInTime(effect, cause) &&
                effect.since.secsTo(cause.since) <= FirstAttempt;
+    if (effect.code == Code::ActivityFailing && cause.evidence.contains(u"known") &&
+        cause.evidence[u"status"] == effect.evidence[u"proxyStatus"] &&
+        cause.evidence[u"count"] == effect.evidence[u"failed"])
+        return overlapInTime(effect, cause); // the same requests, with their reason
     if (hasSameReason(effect, cause) && entryOf(cause.code).rank < entryOf(effect.code).rank)
         return overlapInTime(effect, cause);
     if (!countsRequests(effect))
@@ -349,6 +353,8 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
     if (isStarved(effect) && entryOf(cause.code).rank > Rank::Planned &&
         cause.code != Code::NodeGoroutinesOverThreshold)
         return false;
+    if (cause.code == Code::ProxyMisconfigured && effect.evidence[u"proxyStatus"] == 413)
+        return cause.evidence[u"rule"] == "nginx.body_size"_L1;
     // Each setting of the proxy says what it explains; one of them is about a single node.
     if (const QJsonValue node = cause.evidence[u"instance"]; cause.code == Code::ProxyMisconfigured)
         return cause.evidence[u"explains"].toArray().contains(codeName(effect.code)) &&
@@ -380,6 +386,10 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
         return true;
     if (const std::optional<bool> byService = lostServiceExplains(m_file, cause, effect))
         return *byService && beganInTime(m_file, effect, cause);
+    // The thorough health check also writes to the database, so reads that pass do not single out the file store.
+    if (cause.code == Code::DatabaseBlocked && effect.code == Code::ComponentFailed &&
+        effect.evidence.contains(u"timeoutMs"))
+        return beganInTime(m_file, effect, cause);
     // Requests that wait for a lock take all threads, so that none is left for the health check.
     if (cause.code == Code::DatabaseBlocked && effect.evidence.contains(u"seemsBusy"))
         return (effect.evidence[u"seemsBusy"].toBool() || cause.severity == Severity::Critical) &&

@@ -14,6 +14,7 @@
 #include "health/catalogue/Sources.h"
 #include "health/parts/PartSubject.h"
 #include "health/rules/WayOfUsers.h"
+#include "health/state/Databases.h"
 #include "health/tracking/UserTraffic.h"
 #include <algorithm>
 #include <array>
@@ -42,11 +43,29 @@ bool isOutageOfUsers(const Finding &loss)
     return loss.evidence[u"most"].toBool() && activityOf(loss)->isOutage;
 }
 
+/// Whether users' requests, which used to come, have not been seen to succeed since the public address began to fail.
+bool haveUsersStopped(const ClusterState &state, const Reachability &proxy)
+{
+    if (!state.activities || proxy.isLive() || !proxy.lastContactUtc.isValid())
+        return false;
+    std::optional<TimePoint> workedAt;
+    for (const WayReading &each : state.activities->ways)
+        workedAt = std::max(workedAt, each.way->activity->isEssential ? each.workedAt : std::nullopt);
+    const Milliseconds reading = 3 * state.file->interval / 2;
+    return workedAt &&
+           *workedAt<proxy.silentSince + reading && * workedAt> proxy.lastAnswer - std::chrono::minutes(2) &&
+           (state.at - *workedAt > 2 * reading ||
+            std::ranges::any_of(state.activities->ways, &WayReading::hasFallenSilent));
+}
+
 /// Whether nothing gets to the nodes through the public address.
 bool closesPublicAddress(const ClusterState &state, const Finding &finding)
 {
     if (finding.targets.size() != 1 || !state.file->isProxy(finding.targets.front()))
         return false;
+    // Other computers may trust what this one does not, and browsers fetch a missing intermediate certificate.
+    if (finding.code == Code::TlsUntrusted || finding.code == Code::TlsName)
+        return haveUsersStopped(state, state.target(finding.targets.front()).facts.reachability);
     return finding.code == Code::ProxyUnreachable || finding.evidence.contains(u"otherSite") ||
            (finding.code == Code::ProxyStranger && !finding.evidence.contains(u"share")) ||
            (finding.code == Code::TlsExpires && finding.severity == Severity::Critical && !isForecast(finding));
@@ -236,7 +255,7 @@ private:
             std::ranges::none_of(m_findings, isOfAway))
             return std::nullopt;
         return withoutService(m_refusing == m_serving
-                                  ? QT_TRANSLATE_NOOP("Wording", "{product} is down: no node is running.")
+                                  ? QT_TRANSLATE_NOOP("Wording", "{product} is down: every node refuses connections.")
                                   : QT_TRANSLATE_NOOP("Wording", "{product} is down: no node answers."),
                               1);
     }
@@ -249,10 +268,16 @@ private:
                    PartSubject::of(each).failing() == partNamed(UserOutcome::Database) &&
                    (each.targets.size() + m_away >= m_serving || find(Code::DatabaseNoPrimary));
         });
+        // While the primary answers, the health check may fail at something that users' posts do not need.
+        const TargetState *primary = primaryOf(m_state);
+        const bool mayWrite = primary && primary->facts.reachability.isLive() && !find(Code::DatabaseNoPrimary);
         return lost != m_findings.end() && std::ranges::none_of(activities, [&](const ActivityState &each) {
                    return each.type->isOutage && each.type->row.contains(u"probes") && each.lastSuccess.isValid() &&
-                          each.lastSuccess > std::max(lost->since.addMSecs(2 * m_state.file->interval.count()),
-                                                      m_state.utc.addMSecs(-2 * m_state.file->interval.count()));
+                          each.lastSuccess >
+                              std::max(
+                                  lost->since.addMSecs((mayWrite && each.level == ActivityState::Level::Ok ? -2 : 2) *
+                                                       m_state.file->interval.count()),
+                                  m_state.utc.addMSecs(-2 * m_state.file->interval.count()));
                });
     }
 
@@ -271,6 +296,9 @@ private:
         const auto closed = std::ranges::find_if(m_findings, std::bind_front(closesPublicAddress, std::cref(m_state)));
         if (closed == m_findings.end() || isOnlyOwnWayBroken(m_state))
             return std::nullopt;
+        if (closed->code == Code::TlsUntrusted || closed->code == Code::TlsName)
+            return withoutService(QT_TRANSLATE_NOOP(
+                "Wording", "Users' requests have stopped since the certificate of their address is rejected."));
         return withoutService(
             closed->code == Code::ProxyUnreachable
                 ? QT_TRANSLATE_NOOP("Wording", "The users' address does not answer from this computer.")

@@ -12,6 +12,7 @@
 #include "health/catalogue/Regression.h"
 #include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
+#include "health/rules/RequestPath.h"
 #include "health/rules/WayOfUsers.h"
 
 #include <algorithm>
@@ -334,7 +335,9 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
             {finding.code, isShared(finding.code) ? std::vector<TargetId>() : finding.targets, each.about});
         each.finding.since = known == lasting.end() ? input.utc : known->second.since;
     }
-    addLogFindings(input, activities.readings(input.now, file).get(), findings);
+    const auto readings = activities.readings(input.now, file);
+    followRequest(input, readings.get(), findings);
+    addLogFindings(input, readings.get(), findings);
     addHostCauses(input, findings);
     starvation.judge(input, findings);
     addPartFacts(input, findings);

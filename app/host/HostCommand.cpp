@@ -6,6 +6,8 @@
 #include "cluster/BuiltInData.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
+#include "net/Ssh.h"
 
 #include <QJsonArray>
 #include <QStringList>
@@ -198,7 +200,23 @@ std::vector<HostCommand> proxyInspection(const HostMachine &machine)
         list.add(InspectionPrefix + each.name, each.purpose,
                  each.run.replace("{withoutSecrets}"_L1, nginxSecretFilter()))
             .shown.prepend(u"[automatic] "_s);
+    if (machine.ports.empty())
+        return list.take();
+    QString way =
+        uR"-(echo "Processes=$(grep -lsx {service} /proc/[0-9]*/comm | wc -l)"; l=$(ss -Hltn "sport = :%1") && )-"
+        uR"-(echo "Listeners=$(printf %s "$l" | grep -c .)"; t() { e=$(timeout 2 bash -c ': <"/dev/tcp/$0/$1"' )-"
+        uR"-("$1" "$2" 2>&1); s=$?; echo "To $1 $2=$s $(echo "$e" | head -n 1)"; }; )-"_s.arg(machine.ports.front());
+    for (const auto &[host, port] : machine.upstreams)
+        way += shellLine({u"t"_s, host, QString::number(port)}) + u" & "_s;
+    list.add(InspectionPrefix + WayCommand, u"whether the proxy runs, listens, and can connect to the nodes"_s,
+             way + u"wait"_s)
+        .shown.prepend(u"[automatic] "_s);
     return list.take();
+}
+
+int portOfUrl(const QUrl &url)
+{
+    return url.port(url.scheme() == "https"_L1 ? 443 : 80);
 }
 
 } // namespace
@@ -210,8 +228,9 @@ HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost)
                         .jumpHost = jumpHost,
                         .product = settings.product,
                         .install = settings.install,
-                        .ports = {settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)},
-                        .dataFolder = settings.install.path + u"/data"_s};
+                        .ports = {portOfUrl(settings.url)},
+                        .dataFolder = settings.install.path + u"/data"_s,
+                        .address = settings.url.host()};
     if (settings.gossip || profileOf(settings.product).hasGossip)
         machine.ports.push_back(settings.gossip ? settings.gossip->port : GossipSettings{}.port);
     return machine;
@@ -311,6 +330,10 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
     list.add(u"listener"_s, u"the program that has the server's port"_s,
              uR"(l=$({sudo}ss -Hltnp "sport = :%1") && case "$l" in ""|*users:*) echo "Listeners: $l";; esac)"_s.arg(
                  machine.ports.front()));
+    if (const QString program = profileOf(machine.product).host.program.section(u'/', -1);
+        !program.isEmpty() && machine.install.kind != InstallSettings::Kind::Docker)
+        list.add(u"sockets"_s, u"the ports on which the server listens"_s,
+                 uR"({sudo}ss -Hltnp | grep -F '("%1",')"_s.arg(program));
     // Unlike -k, this reaches back beyond a reboot. The oldest line shows how far.
     list.add(u"memory-kills"_s, u"processes that were killed for lack of memory"_s,
              uR"(o=$(%1 | head -n 1 | cut -d . -f 1) && [ -n "$o" ] && k=$(%1 --since -30min) && date +%s && )"
@@ -371,11 +394,19 @@ HostMachine proxyMachineOf(const ClusterFile &file)
     install.path = file.proxy.values.value(u"socket"_s, proxy.values.value(u"socket"_s));
     // For socat, these signs begin options or a second address.
     const bool isPlain = !install.path.contains(u',') && !install.path.contains(u'!');
-    return {.node = u"proxy"_s,
-            .login = isPlain && !proxy.collected.empty() ? file.ssh.proxy : QString(),
-            .jumpHost = file.jumpHost,
-            .install = install,
-            .isProxy = true};
+    HostMachine machine{.node = u"proxy"_s,
+                        .login = isPlain && !proxy.collected.empty() ? file.ssh.proxy : QString(),
+                        .jumpHost = file.jumpHost,
+                        .install = install,
+                        .ports = {portOfUrl(file.publicUrl)},
+                        .isProxy = true};
+    constexpr std::size_t MostUpstreams = 16;
+    for (int i = 0; !machine.login.isEmpty() && i < std::ssize(file.nodes); ++i) {
+        if (const TargetSettings node = file.settings(TargetId{i});
+            servesUsers(node) && machine.upstreams.size() < MostUpstreams)
+            machine.upstreams.emplace_back(node.url.host(), portOfUrl(node.url));
+    }
+    return machine;
 }
 
 } // namespace rollcall

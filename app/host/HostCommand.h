@@ -21,6 +21,9 @@ struct HostMachine
     std::vector<int> ports = {};  ///< where the server listens
     QString dataFolder = {};      ///< of uploaded files; may come from the server's configuration
     bool isProxy = false;         ///< it runs the proxy, not a node
+    QString address = {};         ///< at which this computer asks the server
+    /// Of a proxy: the host and port of each node.
+    std::vector<std::pair<QString, int>> upstreams = {};
 };
 
 /// The machine of a target as the cluster file describes it.
@@ -64,6 +67,8 @@ inline constexpr QLatin1StringView ZoneCommand{"recent-zone"};
 
 /// What looks into a problem. They are marked like tailCommands().
 std::vector<HostCommand> inspectionCommands(const HostMachine &machine);
+/// The one among them that tries the way from a proxy to the nodes, without the prefix.
+inline constexpr QLatin1StringView WayCommand{"way"};
 /// The beginning of their names.
 inline constexpr QLatin1StringView InspectionPrefix{"inspect-"};
 

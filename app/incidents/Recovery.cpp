@@ -4,6 +4,7 @@
 #include "cluster/RuleSettings.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityLedger.h"
+#include "health/activities/Doubts.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Sources.h"
 #include "health/state/Databases.h"
@@ -89,6 +90,9 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
     QStringList sources = target ? evidenceFor(fault, *target) : QStringList();
     if (sources.isEmpty() && isOfActivity(fault.code) && m_state.activities && m_state.activities->log)
         sources << u"metrics"_s; // the access log stands in for them
+    if (sources.isEmpty() && fault.code == Code::ActivitySlow && target && target->facts.reachability.isLive() &&
+        target->facts.expectations.contains(CanaryPost))
+        sources << CanaryPost;
     if (const auto present = m_present.find(fault.kin()); present != m_present.end()) {
         fault.sources += sources;
         fault.sources.removeDuplicates();

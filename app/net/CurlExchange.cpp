@@ -59,11 +59,6 @@ bool isAboutClientCertificate(QByteArrayView body)
     return body.contains("No required SSL certificate was sent") || body.contains("The SSL certificate error");
 }
 
-curl_socket_t openSocket(void *sockets, curlsocktype, curl_sockaddr *address)
-{
-    return static_cast<SocketPoll *>(sockets)->open(address->family, address->socktype, address->protocol);
-}
-
 int closeSocket(void *sockets, curl_socket_t socket)
 {
     static_cast<SocketPoll *>(sockets)->close(socket);
@@ -71,6 +66,13 @@ int closeSocket(void *sockets, curl_socket_t socket)
 }
 
 } // namespace
+
+curl_socket_t CurlExchange::onOpenSocket(void *self, curlsocktype, curl_sockaddr *address)
+{
+    auto &exchange = *static_cast<CurlExchange *>(self);
+    exchange.m_tried.append(QHostAddress(&address->addr));
+    return exchange.m_sockets.open(address->family, address->socktype, address->protocol);
+}
 
 void CurlExchange::List::add(const QByteArray &text)
 {
@@ -117,8 +119,8 @@ void CurlExchange::setFixedOptions()
     set(CURLOPT_HEADERDATA, static_cast<void *>(this));
     set(CURLOPT_WRITEFUNCTION, &CurlExchange::onBody);
     set(CURLOPT_WRITEDATA, static_cast<void *>(this));
-    set(CURLOPT_OPENSOCKETFUNCTION, &openSocket);
-    set(CURLOPT_OPENSOCKETDATA, static_cast<void *>(&m_sockets));
+    set(CURLOPT_OPENSOCKETFUNCTION, &CurlExchange::onOpenSocket);
+    set(CURLOPT_OPENSOCKETDATA, static_cast<void *>(this));
     set(CURLOPT_CLOSESOCKETFUNCTION, &closeSocket);
     set(CURLOPT_CLOSESOCKETDATA, static_cast<void *>(&m_sockets));
     set(CURLOPT_NOSIGNAL, 1L);
@@ -266,6 +268,7 @@ QString CurlExchange::setTls(const HttpRequest &request)
 void CurlExchange::begin()
 {
     m_result = {};
+    m_tried.clear();
     if (m_mail)
         m_mail->rewind();
     m_reading = Reading::StatusLine;
@@ -437,6 +440,11 @@ void CurlExchange::end(CURLcode code)
     if (!isTunnel(m_request->proxy)) {
         take(CURLINFO_PRIMARY_IP, m_lastPeerAddress, m_result.peerAddress);
         take(CURLINFO_LOCAL_IP, m_lastLocalAddress, m_result.localAddress);
+        // curl names no address that it could not connect to.
+        if (m_tried.size() > 1)
+            m_tried.removeIf([](const QHostAddress &each) { return each.protocol() != QHostAddress::IPv4Protocol; });
+        if (m_result.peerAddress.isEmpty() && m_tried.size() == 1 && m_request->proxy.isEmpty())
+            m_result.peerAddress = m_tried.front().toString();
         // A kept connection knows only the address that it was opened from, which may be that of a VPN that is gone.
         if (code == CURLE_OPERATION_TIMEDOUT && m_request->proxy.isEmpty()) {
             const QString host =

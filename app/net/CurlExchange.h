@@ -6,6 +6,7 @@
 #include "net/CurlMail.h"
 #include "net/TlsHandshake.h"
 
+#include <QHostAddress>
 #include <curl/curl.h>
 
 namespace rollcall {
@@ -75,6 +76,7 @@ private:
     static size_t onHeader(char *bytes, size_t size, size_t count, void *self);
     static size_t onBody(char *bytes, size_t size, size_t count, void *self);
     static CURLcode onTlsContext(CURL *easy, void *context, void *self);
+    static curl_socket_t onOpenSocket(void *self, curlsocktype type, curl_sockaddr *address);
     static int onReadyToSend(void *self, char *peer, char *local, int peerPort, int localPort);
 
     void setFixedOptions();
@@ -97,6 +99,7 @@ private:
     SocketPoll &m_sockets;
     TlsSetups &m_setups;
     CURL *m_easy;
+    QList<QHostAddress> m_tried;
     std::shared_ptr<const HttpRequest> m_request;
     std::size_t m_place = 0;
     List m_headers;

@@ -9,6 +9,7 @@
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityWording.h"
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/Reasons.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartWording.h"
 #include "health/rules/Starvation.h"
@@ -95,6 +96,14 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the certificate of {nodes} had expired")});
     if (incident.code == Code::UpgradeHeld && finding.has(u"version"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the upgrade to {version} was put on hold")});
+    if (incident.code == Code::NodeUnreachable && !isLogged && !targets.empty() && !isSeenDown(incident.evidence))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "no answer from {nodes}")});
+    if (incident.code == Code::ProbeFailed && finding.has(u"activity"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the login page gave {got} on {nodes}")});
+    if (finding.has(u"blocked"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the proxy could not connect to {blocked}")});
+    if (finding.has(u"ledTo"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the public name led to {leadsTo} instead of {ledTo}")});
     if (entry.past.one && (!targets.empty() || !QByteArray(entry.past.one).contains("{nodes}")))
         return finding.say(entry.past, entry.past.many ? finding.count() : -1);
     return isOfActivity(incident.code) ? QString() : entry.sentence.of(finding);

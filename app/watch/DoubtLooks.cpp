@@ -19,13 +19,14 @@ bool DoubtLooks::takeTurn(const ClusterState &state)
         !state.file->rules->investigate)
         return m_hasChange = false;
     std::vector<ActivityDoubt> doubts = doubtsOf(state);
-    m_inARow = doubts.empty() ? 0 : m_inARow;
+    const std::optional<TimePoint> slowPost = slowTestPostOf(state);
+    m_inARow = doubts.empty() && !slowPost ? 0 : m_inARow;
     std::erase_if(doubts, [this](const ActivityDoubt &each) {
         const WayReading &reading = *each.reading;
         return m_lookedAt >= (reading.streak.count() > 0 ? reading.streak.last : reading.workedAt);
     });
-    const bool isClear = m_hasChange || std::ranges::any_of(doubts, &ActivityDoubt::isClear);
-    if ((doubts.empty() && !m_hasChange) || m_lookedAt > state.at - 15s * (1 << std::min(m_inARow, 5)) ||
+    const bool isClear = m_hasChange || slowPost > m_lookedAt || std::ranges::any_of(doubts, &ActivityDoubt::isClear);
+    if ((doubts.empty() && !isClear) || m_lookedAt > state.at - 15s * (1 << std::min(m_inARow, 5)) ||
         m_restockedAt > state.at + (isClear ? 5 : 2) * Restock)
         return false;
     m_restockedAt = std::max(m_restockedAt, state.at) + Restock;

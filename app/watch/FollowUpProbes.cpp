@@ -358,8 +358,8 @@ bool FollowUpProbes::lookIfInDoubt(const ClusterState &state)
     if (!m_looks.takeTurn(state))
         return false;
     constexpr int MostNodes = 5;
-    static const QStringList telling{u"config"_s, u"config.client"_s, u"plugins.statuses"_s, u"websocket"_s,
-                                     u"websocket.origin"_s};
+    static const QStringList telling{u"config"_s,    u"config.client"_s,    u"plugins.statuses"_s,
+                                     u"websocket"_s, u"websocket.origin"_s, u"page"_s};
     const TimePoint now = m_clock.now();
     std::vector<ProbeSpecPtr> probes;
     int nodes = 0;

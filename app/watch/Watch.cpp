@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/Watch.h"
 
+#include "health/activities/Doubts.h"
 #include "watch/LogTails.h"
 #include "watch/WatchBundleSource.h"
 #include "watch/WatchPrivate.h"
@@ -22,16 +23,18 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
     const auto tell = std::bind_front(&SnapshotPublisher::tellInspection, &d->m_snapshots);
     const bool inspectsByItself = options.readsLogs && !options.isOneRound;
     new GoroutineInspector(*this, clock, inspectsByItself, tell);
+    new AccessLogReader(*this, clock, options, tell);
+    auto *proxy = new ProxyInspector(*this, clock, options, tell);
     if (inspectsByItself) {
-        connect(this, &Watch::stateChanged, m_logs.get(), [this] {
+        connect(this, &Watch::stateChanged, proxy, [this, proxy] {
             if (d->m_phase == Private::Phase::Asking && d->m_followUps->lookIfInDoubt(*state())) {
                 d->m_canary.runNow();
                 m_logs->readSoon();
+                if (!doubtsOf(*state()).empty())
+                    proxy->noteDoubt();
             }
         });
     }
-    new AccessLogReader(*this, clock, options, tell);
-    new ProxyInspector(*this, clock, options, tell);
     new HostInspector(*this, clock, options, tell, [this](TargetId target) -> const TargetFacts & {
         return *d->m_snapshots.builder().facts()[target.index()];
     });

@@ -28,5 +28,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     const ProxyErrors errors = proxyErrorsIn(*indexOfTails(tails, {}), u"proxy"_s);
     const QJsonObject read = readProxy(state, {{u"configuration"_s, output}, {u"state"_s, output}}, errors, now);
     fuzz::require(!read[u"lastError"].toString().contains(u'"'));
+    fuzz::require(readWay(state, output, output).value(u"reached").toArray().size() <= 1);
     return 0;
 }

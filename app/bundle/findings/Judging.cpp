@@ -188,7 +188,7 @@ private:
                            each.evidence[u"proxyStatus"] == logged.evidence[u"status"] && each.until >= finding.since;
                 }))
                 continue;
-            if (isToldByActivity(finding)) {
+            if (isToldByActivity(finding) && !logged.evidence.contains(u"known")) {
                 if (logged.evidence.contains(u"onlyStatus") &&
                     std::ranges::any_of(m_access.failures, [&](const Finding &each) {
                         return each.evidence[u"failed"].toInteger() == logged.all.count;

@@ -25,6 +25,8 @@ QStringList Leads::commandsFor(const TargetState &node) const
         names << u"unit"_s << u"details"_s << u"listener"_s << u"memory-kills"_s;
         if (node.facts.reachability.failure != NetFailure::Refused)
             names << u"files"_s;
+        else if (!isContainer && hasSettings)
+            names << u"sockets"_s;
         const ProductProfile &profile = profileOf(node.settings.product);
         if (!isContainer)
             names << u"journal"_s;

@@ -1,14 +1,35 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/Operations.h"
+#include "cluster/Roles.h"
 #include "diagnosis/checks/Examination.h"
 #include "health/state/Balancer.h"
 
 namespace rollcall {
 
+/// The links that a request has passed, as seen on the proxy's machine.
+static void checkWay(Examination &exam, const QJsonValue &way)
+{
+    const bool isSilent = exam.problem.find(Code::ProxyUnreachable) != nullptr;
+    if (way[u"runs"].toBool() && way[u"listens"].toBool() && (!isSilent || way[u"whileSilent"].toBool()))
+        exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "{program} runs, and its port is open on its machine"),
+                      {{"program", way[u"program"].toString()}});
+    const QStringList reached = namesIn(way[u"reached"]);
+    if (!reached.isEmpty())
+        exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "the proxy's machine can connect to {nodes}"),
+                      {{"nodes", exam.phrases.list(reached)}});
+    if (std::cmp_equal(reached.size(), servingNodeCount(*exam.state.file)))
+        exam.done.insert(Look::Machine);
+}
+
 void checkProxy(Examination &exam)
 {
     const ClusterFile &file = *exam.state.file;
+    if (const Finding &cause = exam.problem.cause();
+        cause.evidence.contains(u"ledTo") && cause.code != Code::ProxyUnreachable)
+        exam.found(
+            QT_TRANSLATE_NOOP("Wording", "the public name now leads to {leadsTo} instead of {ledTo}"),
+            {{"leadsTo", cause.evidence[u"leadsTo"].toString()}, {"ledTo", cause.evidence[u"ledTo"].toString()}});
     if (familyOf(exam.problem.cause().code) != Family::Proxy || !file.hasProxy() || exam.state.targets.empty() ||
         Operations::ofProxy(proxyKindOf(exam.state)).collected.empty())
         return;
@@ -21,6 +42,7 @@ void checkProxy(Examination &exam)
     if (seen.contains(u"reason"))
         exam.unknown(QT_TRANSLATE_NOOP("Wording", "not everything could be read on the proxy ({reason})"),
                      {{"reason", seen[u"reason"].toString()}});
+    checkWay(exam, seen[u"way"]);
     if (const QString error = seen[u"lastError"].toString(); !error.isEmpty())
         exam.found(QT_TRANSLATE_NOOP("Wording", "the proxy's latest error: {error}"), {{"error", error}});
     else if (namesIn(seen[u"read"]).contains(u"log"))

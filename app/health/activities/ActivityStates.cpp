@@ -136,6 +136,16 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         if (attempt && hasWorked)
             workedAt = std::max(workedAt, std::optional(attempt->at));
     }
+    const QString check = type.row[u"check"].toString();
+    for (std::size_t i = 0; !check.isEmpty() && i < state.targets.size(); ++i) {
+        const TargetFacts &facts = state.targets[i]->facts;
+        const auto seen = facts.expectations.find(check);
+        if (seen == facts.expectations.end() || !seen->second.isCurrent || !facts.reachability.isLive())
+            continue;
+        const bool holds = seen->second.value.level == ExpectationFact::Level::Holds;
+        (holds ? hasPassed : hasFailed) = true;
+        workedAt = std::max(workedAt, holds ? std::optional(seen->second.at) : std::nullopt);
+    }
     if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes && state.state != State::Critical &&
         !state.isOffline && !state.isPaused)
         activity.level = ActivityLevel::Ok;
@@ -143,11 +153,12 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         activity.lastSuccess = state.utc.addMSecs((*workedAt - state.at) / 1ms);
     if (isSeenInAccessLog(state, type))
         activity.witnesses << u"access-log"_s;
-    if (sight.isCounted && !type.row[u"ways"][0][u"unproven"].toBool())
+    if (sight.isCounted && !type.row[u"ways"][0][u"unproven"].toBool() && check.isEmpty() &&
+        !type.row.contains(u"onlyRuns"))
         activity.witnesses << u"metrics"_s;
     if (hasCanary)
         activity.witnesses << u"canary"_s;
-    if (type.isOutage)
+    if (type.isOutage || !check.isEmpty())
         activity.witnesses << u"probe"_s;
     const QJsonValue own = type.row[u"ownLog"];
     if (sight.hasLogs && !type.hasConnections &&
@@ -220,6 +231,9 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
         activity->level = std::max(activity->level, isSlow ? ActivityLevel::Slow : ActivityLevel::Failing);
         activity->state = std::max({activity->state, State::Warning, stateOf(finding.severity)});
     }
+    std::erase_if(activities, [](const ActivityState &each) {
+        return each.level <= ActivityLevel::Ok && each.type->row.contains(u"onlyRuns");
+    });
     return activities;
 }
 

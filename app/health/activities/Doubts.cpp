@@ -24,7 +24,10 @@ std::vector<ActivityDoubt> doubtsIn(const std::vector<WayReading> &ways, TimePoi
         if (each.failing.isProven || worksOtherwise)
             continue;
         const bool hasStopped = each.hasFallenSilent && each.way->activity->isOutage && each.workedAt > now - 5min;
-        if (doubt != Streak::Doubt::None || hasStopped)
+        // Some clients are always refused, while the successes of the others end each streak.
+        const bool turnsSomeAway = each.crowd >= 2 && !each.way->isPublic && each.perMinute > 0 &&
+                                   each.recent.refused >= std::max(4.0, each.recent.count() / 5);
+        if (doubt != Streak::Doubt::None || hasStopped || turnsSomeAway)
             doubts.push_back({&each, doubt == Streak::Doubt::Clear || hasStopped});
     }
     std::ranges::stable_sort(doubts, std::greater(), [](const ActivityDoubt &each) {
@@ -56,6 +59,18 @@ std::vector<ActivityDoubt> doubtsOf(const ClusterState &state)
         return each.reading->streak.count() == 0 && each.reading->workedAt < watched;
     });
     return doubts;
+}
+
+std::optional<TimePoint> slowTestPostOf(const ClusterState &state)
+{
+    std::optional<TimePoint> last;
+    bool isSlow = false;
+    for (std::size_t i = 0; state.file->canary && i < state.targets.size(); ++i) {
+        const TargetFacts &facts = state.targets[i]->facts;
+        if (const auto post = facts.outcomes.find(CanaryPost); post != facts.outcomes.end() && post->second.at > last)
+            std::tie(last, isSlow) = std::tuple(post->second.at, facts.lateRuns.contains(CanaryPost));
+    }
+    return isSlow ? last : std::nullopt;
 }
 
 bool isInDoubt(const ClusterState &state)

@@ -10,6 +10,9 @@ struct ClusterState;
 struct TargetFacts;
 class Phrases;
 
+/// The probe that reports the canary's posts.
+inline constexpr QLatin1StringView CanaryPost{"canary.post"};
+
 /// A sign that something which users do may not work. It sends no alert.
 struct ActivityDoubt
 {
@@ -22,6 +25,8 @@ std::vector<ActivityDoubt> doubtsIn(const std::vector<WayReading> &ways, TimePoi
 /// Those that keep a single round from being ok.
 std::vector<ActivityDoubt> doubtsOfCheck(const std::vector<WayReading> &ways, TimePoint now);
 std::vector<ActivityDoubt> doubtsOf(const ClusterState &state);
+/// When the canary last posted, if that took too long.
+std::optional<TimePoint> slowTestPostOf(const ClusterState &state);
 bool isInDoubt(const ClusterState &state);
 /// Empty if there is no clear doubt.
 QString doubtClause(const ClusterState &state, const Phrases &phrases);

@@ -28,6 +28,7 @@ public:
     bool isContainer() const { return m_node.install.kind == InstallSettings::Kind::Docker; }
     /// The finding names all nodes of this product, and there are several: they share the cause.
     bool isEveryone() const;
+    std::size_t nodeCount() const { return m_phrases.file()->nodes.size(); }
     bool hasPeer() const { return !m_peer.name.isEmpty(); }
 
     /// The entry of `probes[]` that the finding is about; null if none.

@@ -101,6 +101,8 @@ public:
 
     static QString probe(const FindingText &s)
     {
+        if (s.has(u"activity"))
+            return s.say({QT_TR_NOOP("the login page gives {got} on {nodes}")});
         const Argument name{"probe", s.word(u"probe", 64)};
         if (s.count() > 0 && s.has(u"expected"))
             return s.say({QT_TR_NOOP("probe {probe} fails on {nodes} ({got}; expected: {expected})")}, {name});
@@ -113,6 +115,8 @@ public:
 
     static QString probeBrief(const FindingText &s)
     {
+        if (s.has(u"activity"))
+            return s.say({QT_TR_NOOP("the web app does not load")});
         return s.say({QT_TR_NOOP("probe {probe} failed")}, {{"probe", s.word(u"probe", 30)}});
     }
 
@@ -203,6 +207,14 @@ public:
     };
     static Steps probeAdvice(const AdviceContext &s)
     {
+        static constexpr StepText page[] = {
+            {QT_TR_NOOP("See whether the web app's files are there, and readable for the server.\nMissing: copy the "
+                        "folder client again from the release that runs."),
+             "ls -l {installPath}/client/root.html", Where::Node}};
+        static constexpr StepText pageAtProxy[] = {
+            {QT_TR_NOOP("The API passes the proxy, but the page does not. Check where the proxy sends the path /.")}};
+        if (s.has(u"activity"))
+            return s.node().isProxy ? pageAtProxy : page;
         if (!s.probe() && s.has(u"symptom")) // the canary's
             return otherPart;
         return s.probe() && s.probe()->kind == GenericProbe::Kind::Tcp ? Steps(closedProbe) : askedProbe;

@@ -20,6 +20,10 @@ public:
         if (s.has(u"tookOver"))
             return s.say({QT_TR_NOOP("the database server {nodes} is down: {reason}; {primary} is the primary now")},
                          {reason});
+        if (!s.has(u"onlyFromHere") && !isSeenDown(s.evidence()))
+            return s.say({QT_TR_N_NOOP("the database server {nodes} cannot be reached: {reason}"),
+                          "the database servers {nodes} cannot be reached: {reason}"},
+                         {reason});
         return s.has(u"onlyFromHere") ? s.say({QT_TR_NOOP("this computer cannot reach the database server {nodes} "
                                                           "({reason}), but the cluster reaches its database")},
                                               {reason})

@@ -45,6 +45,21 @@ QString fatalSignal(const QJsonObject &unit)
     return number > 0 ? QString(u"SIG"_s + names.value(number - 1, QString::number(number))) : QString();
 }
 
+/// The one port of the server's process that is not among those of its cluster or its metrics; empty if there is none.
+QString otherPortOf(const TargetSettings &node, const QJsonArray &ports)
+{
+    const int gossip = node.gossip.value_or(GossipSettings()).port;
+    const QList<int> known{gossip, gossip + 1, node.metrics.value_or(MetricsSettings()).port};
+    QSet<int> others;
+    for (const QJsonValue port : ports) {
+        if (!known.contains(port.toInt()))
+            others << port.toInt();
+    }
+    return others.size() == 1 && *others.cbegin() != node.url.port(node.url.scheme() == u"https" ? 443 : 80)
+               ? QString::number(*others.cbegin())
+               : QString();
+}
+
 } // namespace
 
 QJsonObject overlaid(QJsonObject values, const QJsonObject &more)
@@ -79,6 +94,7 @@ QJsonObject hostValues(const TargetSettings &node, const QJsonObject &seen, cons
                              {u"logged"_s, !log.isEmpty() && log[u"code"] != codeName(Code::LogRepeatedError) &&
                                                log[u"code"] != codeName(Code::LogKnownError)},
                              {u"holderPid"_s, log[u"holderPid"].toString()},
+                             {u"listensOn"_s, otherPortOf(node, seen[u"sockets"][u"ports"].toArray())},
                              {u"peers"_s, hasLivePeer}});
 }
 

@@ -29,25 +29,14 @@ public:
 
     static QString unreachable(const FindingText &s)
     {
-        const QString reason = whyDown(s);
-        const int attempts = s.has(u"hostCause") ? 1 : static_cast<int>(s.number(u"attempts"));
-        // The timeout may be longer than the pause between the attempts.
-        const bool isTimeout = s.has(u"timeoutMs");
-        QString clause;
-        if (attempts == 2 && isTimeout)
-            clause = s.say({QT_TR_N_NOOP("{nodes} is down: {reason}, twice"), "{nodes} are down: {reason}, twice"},
-                           {{"reason", reason}});
-        else if (attempts == 2 && s.has(u"retryAfterMs"))
-            clause = s.say({QT_TR_N_NOOP("{nodes} is down: {reason}, twice in {retryAfterMs}"),
-                            "{nodes} are down: {reason}, twice in {retryAfterMs}"},
-                           {{"reason", reason}});
-        else if (attempts > 2)
-            clause = s.say({QT_TR_N_NOOP("{nodes} is down: {reason}, {attempts} times in a row"),
-                            "{nodes} are down: {reason}, {attempts} times in a row"},
-                           {{"reason", reason}});
-        else
-            clause =
-                s.say({QT_TR_N_NOOP("{nodes} is down: {reason}"), "{nodes} are down: {reason}"}, {{"reason", reason}});
+        if (s.has(u"listensOn"))
+            return s.say({QT_TR_NOOP("{nodes} listens on port {listensOn} instead of {usualPort}")});
+        const QString clause =
+            withAttempts(s,
+                         s.say(isSeenDown(s.evidence())
+                                   ? Text{QT_TR_N_NOOP("{nodes} is down"), "{nodes} are down"}
+                                   : Text{QT_TR_N_NOOP("{nodes} cannot be reached"), "{nodes} cannot be reached"}),
+                         whyDown(s));
         if (!s.has(u"answersOn"))
             return clause;
         return s.phrases().joined({clause, s.say({QT_TR_N_NOOP("it still answers other checks ({answersOn})"),
@@ -128,6 +117,12 @@ public:
          Where::Node,
          {docs::MiHealth, "Health Check API"}},
     };
+    static constexpr StepText elsewhere[] = {
+        {QT_TR_NOOP("Its other ports answer, so it runs. See where it listens.\nAnother port or address: correct "
+                    "ServiceSettings.ListenAddress, or the node's url; port {port}: a firewall rejects the connection; "
+                    "neither: it is still starting."),
+         "sudo ss -Hltnp | grep mattermost", Where::Node},
+    };
     static constexpr StepText silent[] = {
         SharedSteps::Stages,
         {QT_TR_NOOP("If packets are lost, ask the machine from {peer}.\n0: a firewall blocks port {port}; 124: the "
@@ -188,7 +183,8 @@ public:
                             : s.byProduct({{"gitlab", servesUsers(s.node()) ? Steps(refusedByGitLab) : ofGitLabService},
                                            {"wso2", refusedByWso2}},
                                           refused);
-        return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}}, closed) : closed;
+        return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}, {"mattermost", elsewhere}}, closed)
+                                   : closed;
     }
 
     static constexpr StepText migrating[] = {

@@ -20,7 +20,41 @@ class ProxyFindings
     Q_DECLARE_TR_FUNCTIONS(Wording)
 
 public:
-    static QString unreachable(const FindingText &s) { return entryOf(Code::NodeUnreachable).sentence.of(s); }
+    /// What the first link that fails shows; empty if none is known.
+    static QString stop(const FindingText &s)
+    {
+        const QString link = s.word(u"link");
+        const Argument program{"program", s.word(u"daemon")};
+        if (s.has(u"ledTo"))
+            return s.say({QT_TR_NOOP("its name now leads to {leadsTo} instead of {ledTo}")});
+        if (link == u"proxy")
+            return s.say({s.evidence()[u"runs"].toBool() ? QT_TR_NOOP("{program} runs, but does not listen on its port")
+                                                         : QT_TR_NOOP("{program} is not running")},
+                         {program});
+        return link == u"connection"
+                   ? s.say({QT_TR_NOOP("{program} listens, but connections do not get to it")}, {program})
+                   : QString();
+    }
+
+    static QString unreachable(const FindingText &s)
+    {
+        const QString clause =
+            s.say({s.evidence()[u"runs"] == false ? QT_TR_NOOP("the proxy is down")
+                                                  : QT_TR_NOOP("the public address does not answer")});
+        const QString why = stop(s);
+        return why.isEmpty() ? withAttempts(s, clause, failureReason(s))
+                             : s.say({QT_TR_NOOP("{clause}: {why}")}, {{"clause", clause}, {"why", why}});
+    }
+
+    static QString unreachableBrief(const FindingText &s)
+    {
+        const QString link = s.word(u"link");
+        if (s.has(u"ledTo"))
+            return s.say({QT_TR_NOOP("its name leads elsewhere")});
+        if (link == u"proxy")
+            return s.say({s.evidence()[u"runs"].toBool() ? QT_TR_NOOP("does not listen") : QT_TR_NOOP("not running")});
+        return link == u"connection" ? s.say({QT_TR_NOOP("blocked on the way")}) : failureReason(s);
+    }
 
     static QString error(const FindingText &s)
     {
@@ -33,8 +67,8 @@ public:
                          {{"hanging", s.phrases().list(s.names(u"hanging"))}});
         const int status = int(s.number(u"status"));
         if (!s.has(u"share"))
-            return s.say({status == 502 || status == 503 ? QT_TR_NOOP("the proxy reaches no node (HTTP {status})")
-                                                         : QT_TR_NOOP("the proxy itself answers with HTTP {status}")});
+            return s.say({status == 502 ? QT_TR_NOOP("the proxy reaches no node (HTTP {status})")
+                                        : QT_TR_NOOP("the proxy itself answers with HTTP {status}")});
         if (s.has(u"status"))
             return s.say(
                 {QT_TR_NOOP("{failed} of {connections} requests through the proxy failed with HTTP {status}")});
@@ -119,6 +153,34 @@ public:
          {docs::Nginx, "Manage the NGINX process"}},
         {QT_TR_NOOP("See where the name leads."), "getent ahosts {publicHost}"},
     };
+    static constexpr StepText misnamed[] = {
+        {QT_TR_NOOP("See where the name leads, here and on another computer.\nWrong on both: correct the DNS record; "
+                    "only here: check this computer's name service and /etc/hosts."),
+         "getent ahosts {publicHost}"},
+    };
+    static constexpr StepText notRunning[] = {
+        {QT_TR_NOOP("Test its configuration, and start it unless it was stopped on purpose."),
+         {"sudo nginx -t && sudo systemctl start nginx", Does::ReadNginx},
+         Where::Proxy},
+    };
+    static constexpr StepText notListening[] = {
+        {QT_TR_NOOP("See on which ports it listens.\nOnly others: correct its listen line, or check what forwards port "
+                    "{publicPort} to it."),
+         "sudo ss -Hltnp", Where::Proxy},
+    };
+    static constexpr StepText walledOff[] = {
+        {QT_TR_NOOP("See on which address it listens.\nThe one that {publicHost} leads to, or all: a firewall or "
+                    "security group blocks port {publicPort}; another: correct its listen line, or the DNS record."),
+         "ss -Hltn 'sport = :{publicPort}'", Where::Proxy},
+        stopped[1],
+    };
+    static Steps unreachableAdvice(const AdviceContext &s)
+    {
+        const QString link = s.word(u"link");
+        if (link == u"proxy")
+            return s.evidence()[u"runs"].toBool() ? notListening : notRunning;
+        return link == u"name" ? Steps(misnamed) : link == u"connection" ? Steps(walledOff) : stopped;
+    }
     static constexpr StepText erring[] = {
         {QT_TR_NOOP("See why the proxy does not get through.\n111: a node refuses; 110: a node hangs; 113: no route; "
                     "13: SELinux forbids it, see getsebool httpd_can_network_connect."),
@@ -128,7 +190,7 @@ public:
          {docs::Nginx, "Configure NGINX as a proxy"}},
         {QT_TR_NOOP("Ask a node from the proxy.\n200: the proxy's addresses or ports are wrong; 000: a firewall blocks "
                     "the connection."),
-         {"curl -so /dev/null -m 5 -w '%{http_code}\\n' {peerUrl}", Does::AskPeer},
+         {"curl -so /dev/null -m 5 -w '%{http_code}\\n' {peerUrl}", Does::AskPeer, Look::Machine},
          Where::Proxy},
         SharedSteps::Upstreams,
     };
@@ -180,10 +242,17 @@ public:
     }
     static QString misconfigured(const FindingText &s)
     {
+        if (s.has(u"blocked"))
+            return s.say({QT_TR_NOOP("the proxy cannot connect to {blocked} ({reason}), although this computer can")},
+                         {{"reason", failureReason(s)}});
         if (s.has(u"refusal"))
             return s.say({QT_TR_NOOP("nginx itself turns requests away: {refusal}")});
         const ValueRule *rule = ruleOf(s.evidence());
         return s.say({rule ? rule->text.constData() : QT_TR_NOOP("the proxy's setting {setting} harms users")});
+    }
+    static QString misconfiguredBrief(const FindingText &s)
+    {
+        return s.say({s.has(u"blocked") ? QT_TR_NOOP("cannot connect to {blocked}") : QT_TR_NOOP("wrong setting")});
     }
     static Steps correction(const AdviceContext &s)
     {
@@ -193,6 +262,10 @@ public:
                  "or limit_conn that is too low: correct it, then sudo nginx -t && sudo systemctl reload nginx."),
              {"sudo nginx -T 2>/dev/null | grep -E '^\\s*(allow|deny|auth_|limit_)'", Does::ReadNginx},
              Where::Proxy}};
+        static constexpr StepText blocked[] = {
+            {QT_TR_NOOP("Check the firewalls, security groups and routes between the proxy's machine and {blocked}.")}};
+        if (s.evidence().contains(u"blocked"))
+            return blocked;
         if (s.evidence().contains(u"refusal"))
             return refusing;
         const ValueRule *rule = ruleOf(s.evidence());
@@ -210,8 +283,8 @@ public:
          .breaks = Need::Proxy,
          .charts = Shown::Latency,
          .sentence = unreachable,
-         .brief = failureReason,
-         .advice = stopped,
+         .brief = unreachableBrief,
+         .advice = unreachableAdvice,
          .past = {QT_TR_NOOP("no answer from {nodes}")}},
         {.code = Code::ProxyError,
          .severity = Severity::Critical,
@@ -288,7 +361,7 @@ public:
          .charts = Shown::WebSockets,
          .traits = Trait::Uncounted,
          .sentence = misconfigured,
-         .brief = QT_TR_NOOP("wrong setting"),
+         .brief = misconfiguredBrief,
          .advice = correction,
          .past = {QT_TR_NOOP("the proxy was misconfigured")}},
     };

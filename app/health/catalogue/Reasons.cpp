@@ -32,6 +32,26 @@ QString failureReason(const FindingText &subject)
     return subject.say({QT_TRANSLATE_NOOP("Wording", "no answer")});
 }
 
+QString withAttempts(const FindingText &subject, const QString &clause, const QString &reason)
+{
+    const int attempts = subject.has(u"hostCause") ? 1 : int(subject.number(u"attempts"));
+    // The timeout may be longer than the pause between the attempts.
+    const char *text = attempts > 2 ? QT_TRANSLATE_NOOP("Wording", "{clause}: {why}, {attempts} times in a row")
+                       : attempts == 2 && subject.has(u"timeoutMs")
+                           ? QT_TRANSLATE_NOOP("Wording", "{clause}: {why}, twice")
+                       : attempts == 2 && subject.has(u"retryAfterMs")
+                           ? QT_TRANSLATE_NOOP("Wording", "{clause}: {why}, twice in {retryAfterMs}")
+                           : QT_TRANSLATE_NOOP("Wording", "{clause}: {why}");
+    return subject.say({text}, {{"clause", clause}, {"why", reason}});
+}
+
+bool isSeenDown(const QJsonObject &evidence)
+{
+    if (evidence.contains(u"hostCause"))
+        return !evidence.contains(u"mayServe");
+    return !evidence.contains(u"answersOn") && evidence[u"kind"].toString(u"refused"_s) == u"refused";
+}
+
 QStringList unknownWithout(const FindingText &subject)
 {
     struct Row

@@ -9,6 +9,12 @@ namespace rollcall {
 /// Why a connection failed, in a few words: `connection refused`.
 QString failureReason(const FindingText &subject);
 
+/// The clause with its reason, and how often the address was tried.
+QString withAttempts(const FindingText &subject, const QString &clause, const QString &reason);
+
+/// Whether the evidence of an address that does not answer shows that its server is down. Silence may be the network's.
+bool isSeenDown(const QJsonObject &evidence);
+
 /// What stays unknown because these probes failed; empty if nothing that matters to people.
 QStringList unknownWithout(const FindingText &subject);
 

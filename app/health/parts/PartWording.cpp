@@ -38,7 +38,10 @@ bool isOfProvider(const QString &address)
 
 Steps firstFitting(const std::vector<PartSteps> &rows, const AdviceContext &s, const QString &reason)
 {
-    const QString nodes = s.isEveryone() ? u"all"_s : s.hasPeer() && !s.nodes().empty() ? u"some"_s : QString();
+    const bool isAlone = s.finding().code == Code::ComponentFailed && s.nodeCount() == 1;
+    const QString nodes = s.isEveryone() || isAlone           ? u"all"_s
+                          : s.hasPeer() && !s.nodes().empty() ? u"some"_s
+                                                              : QString();
     for (const PartSteps &row : rows) {
         if ((reason.isEmpty() ? row.reasons.isEmpty() : row.reasons.contains(reason)) &&
             (row.product.isEmpty() || row.product == s.profile().name || row.product == s.profile().family) &&

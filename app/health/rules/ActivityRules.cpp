@@ -237,6 +237,48 @@ void addSymptoms(const RuleInput &input, WayTrackers &ways, const Findings &find
     }
 }
 
+/// Where nothing times users' posts, the canary's stand for them: if they are slow while their nodes answer quickly.
+void addSlowTestPosts(const RuleInput &input, ActivityLedger &ledger, Findings &findings, Symptoms &symptoms)
+{
+    const Activity *post = activityNamed(u"post"_s);
+    const Outcome *newest = nullptr;
+    std::vector<TargetId> nodes;
+    int late = 0;
+    bool isNewestLate = false;
+    for (const TargetInput &node : input.targets) {
+        bool hasWorked = false;
+        const Outcome *last = input.file->canary ? canaryAttemptAt(*post, *node.facts, hasWorked) : nullptr;
+        const auto run = node.facts->lateRuns.find(CanaryPost);
+        const bool isLate = last && (hasWorked || last->failure == NetFailure::Timeout) &&
+                            run != node.facts->lateRuns.end() && node.facts->latency < input.rules().slow / 2;
+        if (last && (!newest || last->at > newest->at))
+            std::tie(newest, isNewestLate) = std::tuple(last, isLate && hasWorked);
+        if (isLate) {
+            nodes.push_back(node.id);
+            late += run->second.count;
+        }
+    }
+    const auto isTimed = [post](const auto &each) {
+        const WayReading &reading = each.second.reading();
+        return reading.way->activity == post && reading.perMinute > 0 && reading.recent.seconds > 0;
+    };
+    if (!isNewestLate || symptoms.contains({post, Code::ActivityFailing}) ||
+        std::ranges::any_of(ledger.ways(), isTimed) || std::ranges::any_of(ledger.log().ways(), isTimed))
+        return;
+    const QJsonObject evidence{{u"activity"_s, post->id},
+                               {u"shared"_s, nodes.size() == servingNodeCount(*input.file)},
+                               {u"needs"_s, QJsonArray::fromStringList(QStringList{u"database"_s} + post->waits)},
+                               {u"attempts"_s, late},
+                               {u"byCanary"_s, true},
+                               {u"ms"_s, qint64(newest->latency / 1ms)}};
+    symptoms.try_emplace({post, Code::ActivitySlow},
+                         Finding{Code::ActivitySlow, Severity::Warning, nodes, evidence, {}});
+    std::erase_if(findings.proposed, [](const ProposedFinding &each) {
+        return each.finding.code == Code::AnswerSlow &&
+               each.finding.evidence[u"endpoint"].toString().endsWith(u"/api/v4/posts");
+    });
+}
+
 } // namespace
 
 void addUnconfirmedFailures(const RuleInput &input, const ActivityLedger &ledger, Findings &findings)
@@ -272,6 +314,7 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
         judgeStreaks(ledger.log().ways(), ledger.changedAt);
         addSymptoms(input, ledger.log().ways(), findings, symptoms);
     }
+    addSlowTestPosts(input, ledger, findings, symptoms);
     for (auto &[key, symptom] : symptoms) {
         const Activity &activity = *key.first;
         const double share = symptom.evidence.value(u"share").toDouble();
@@ -298,6 +341,8 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
         }
         findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
                      symptom.targets, symptom.evidence, activity.id);
+        if (symptom.evidence.contains(u"byCanary") && symptom.evidence.value(u"attempts").toInt() < input.attempts)
+            findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
     }
 }
 

@@ -197,7 +197,7 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
             const bool isTimeout = outcome.kind == Outcome::Kind::Failed && outcome.failure == NetFailure::Timeout;
             // A proxy without a product has no health, but a 4xx answer to its url means that the url is wrong.
             const bool isWrongUrl = target.settings->isProxy && outcome.answered() && !outcome.isFromNode &&
-                                    outcome.status >= 400 && outcome.status < 500;
+                                    outcome.status >= 400 && outcome.status < 500 && probe != u"page";
             bool isSlow = (outcome.isContact() && outcome.latency > input.rules().slow) ||
                           (isTimeout && !target.settings->isProxy && !isSilenceToldElsewhere(probe));
             const auto code = isWrongUrl ? std::optional(Code::AnswerUnexpected) : codeOf(probe, outcome);

@@ -45,9 +45,16 @@ void addHostCauses(const RuleInput &input, Findings &findings)
         if (seen.isEmpty())
             continue;
         const bool hasLivePeer = std::ranges::any_of(input.peers, [](const auto &live) { return !live.empty(); });
-        const QJsonObject row = serviceStateRow(*node.settings, hostValues(*node.settings, seen, finding, hasLivePeer));
+        const QJsonObject values = hostValues(*node.settings, seen, finding, hasLivePeer);
+        const QJsonObject row = serviceStateRow(*node.settings, values);
         if (row.contains(u"id"))
             finding.evidence.insert(u"hostCause", row[u"id"]);
+        if (row[u"mayServe"].toBool())
+            finding.evidence.insert(u"mayServe", true);
+        if (row[u"id"] == "other-port"_L1) {
+            finding.evidence.insert(u"listensOn", values[u"listensOn"]);
+            finding.evidence.insert(u"usualPort", values[u"listener.port"]);
+        }
     }
 }
 

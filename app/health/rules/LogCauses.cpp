@@ -11,7 +11,6 @@
 #include "health/tracking/UserTraffic.h"
 
 #include <QJsonArray>
-#include <set>
 
 namespace rollcall {
 
@@ -234,48 +233,6 @@ void addLoggedCause(const RuleInput &input, const ActivityReadings *readings, co
     }
 }
 
-/// nginx names the upstream in each error that is a node's. Any other is its own, and matters once users are turned
-/// away.
-void addProxyRefusal(const RuleInput &input, const ActivityReadings *readings, Findings &findings)
-{
-    if (!input.file->hasProxy())
-        return;
-    const TargetId proxy = input.file->proxyId();
-    const QJsonValue seen = input.target(proxy).facts->inspected[u"proxy"];
-    const QString words = seen[u"lastError"].toString();
-    const auto hasCode = [&findings](Code code) {
-        return std::ranges::find(findings.proposed, code,
-                                 [](const ProposedFinding &each) { return each.finding.code; });
-    };
-    if (words.isEmpty() || words.contains(u"upstream") || seen[u"lastErrorRecurs"] == false ||
-        hasCode(Code::ProxyMisconfigured) != findings.proposed.end())
-        return;
-    const auto isOwn = [isLimit = words.startsWith(u"limiting")](int status) {
-        return isLimit ? status == 429 || status == 444 || status == 503 : status == 403;
-    };
-    // A permission that the nodes deny concerns one activity, and a rule of the proxy all that a client does.
-    std::set<const Activity *> refused;
-    double failed = 0, all = 0;
-    for (const WayReading &each : readings && readings->log ? readings->log->ways : std::vector<WayReading>()) {
-        all += each.seconds > 0 ? each.recent.count() : 0;
-        if (each.seconds > 0 && isOwn(each.status) && each.recent.failed() >= 2) {
-            refused.insert(each.way->activity);
-            failed += each.recent.failed();
-        }
-    }
-    const auto error = hasCode(Code::ProxyError);
-    const Outcome *ours = lastResultOf(*input.target(proxy).facts);
-    const bool refusesUs = error != findings.proposed.end() ? isOwn(error->finding.evidence.value(u"status").toInt())
-                                                            : ours && !ours->isFromNode && isOwn(ours->status);
-    if (refusesUs || (refused.size() > 1 && failed >= 8 && failed >= all / 5))
-        findings.add(
-            Code::ProxyMisconfigured, {proxy},
-            {{u"refusal"_s, words},
-             {u"explains"_s, QJsonArray{codeName(Code::ProxyError), codeName(Code::ActivityFailing),
-                                        codeName(Code::AnswerUnexpected), codeName(Code::AnswerRateLimited),
-                                        codeName(Code::ProxyWebsocketRefused), codeName(Code::LogRepeatedError)}}});
-}
-
 } // namespace
 
 bool isExplainedByLogs(Code code)
@@ -289,7 +246,6 @@ bool isExplainedByLogs(Code code)
 
 void addLogFindings(const RuleInput &input, const ActivityReadings *readings, Findings &findings)
 {
-    addProxyRefusal(input, readings, findings);
     // The timeouts that an overloaded node logs are effects, whatever they name.
     const bool isOverloaded = std::ranges::any_of(
         findings.proposed, [](const ProposedFinding &each) { return each.finding.code == Code::ClusterOverloaded; });

@@ -27,6 +27,41 @@ static bool isOnlyOneTried(const RuleInput &input, const TargetInput &node, cons
     return hasOthers;
 }
 
+/// In older recordings, the canary asks for it.
+static bool isPage(const QString &probe)
+{
+    return probe == u"page" || probe == u"canary.page";
+}
+
+/// Null if it was not checked.
+static const ExpectationFact *pageOf(const TargetInput &target)
+{
+    const auto page = target.facts->expectations.find(u"page"_s);
+    return page != target.facts->expectations.end() && page->second.isCurrent ? &page->second.value : nullptr;
+}
+
+/// Adds what a failing page means for users. False if it means nothing of its own.
+static bool describePage(const RuleInput &input, const TargetInput &target, QJsonObject &evidence)
+{
+    int loading = 0, failing = 0;
+    bool loadsAtProxy = false;
+    for (const TargetInput &each : input.targets) {
+        const ExpectationFact *page = pageOf(each);
+        const bool loads = page && page->level == ExpectationFact::Level::Holds;
+        if (each.settings->isProxy)
+            loadsAtProxy = loads;
+        else if (page)
+            ++(loads ? loading : failing);
+    }
+    // A proxy passes on the nodes' faults, but it may also serve the web app's files itself.
+    if (target.settings->isProxy ? failing > 0 || !isUrlWell(*target.facts) : loadsAtProxy && loading == 0)
+        return false;
+    evidence.insert(u"activity"_s, u"webapp"_s);
+    evidence.insert(u"symptom"_s, true);
+    evidence.insert(u"most"_s, target.settings->isProxy || loading == 0);
+    return true;
+}
+
 static void ruleExpectations(const RuleInput &input, Findings &findings)
 {
     for (const TargetInput &target : input.targets) {
@@ -43,6 +78,8 @@ static void ruleExpectations(const RuleInput &input, Findings &findings)
                 evidence.insert(u"part"_s, part);
             else if (probe.startsWith(u"canary.") || (!fact.isOfCluster && fact.got.startsWith(u"HTTP 5")))
                 evidence.insert(u"symptom"_s, true);
+            if (isPage(probe) && !describePage(input, target, evidence))
+                continue;
             if (probe == u"canary.post" && isOnlyOneTried(input, target, probe))
                 evidence.insert(u"othersUntried"_s, true);
             const bool isWarning = fact.level == ExpectationFact::Level::Warning;

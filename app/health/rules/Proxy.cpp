@@ -78,9 +78,15 @@ Failures failuresOf(const RuleInput &input)
     if (!input.proxyDistribution)
         return failures;
     const TimePoint lastReturn = lastReturnOf(input);
+    const Reachability &own = input.target(input.file->proxyId()).facts->reachability;
+    const bool wasLongAway =
+        own.isLive() && own.beganWhileWatched && own.answersSince - own.silentSince > 4 * input.file->interval;
     for (const ProxyDistribution::Exchange &exchange : input.proxyDistribution->exchanges(MostExchanges)) {
         // The node was silent, and not the proxy.
         if (exchange.end == End::Silence && exchange.at < lastReturn)
+            continue;
+        // The whole address was, and has been told as that.
+        if (exchange.end == End::Silence && wasLongAway && exchange.at < own.answersSince)
             continue;
         if (exchange.end == End::Error && wasNodeAway(input, exchange.at))
             continue;

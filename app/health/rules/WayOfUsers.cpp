@@ -54,24 +54,6 @@ void excuseUnreachedNodes(const RuleInput &input, const Outcome &throughProxy, F
                      u"way"_s);
 }
 
-/// The public address used to lead to the nodes, and now shows a default site or a maintenance page.
-void raiseOtherSite(const RuleInput &input, const TargetInput &proxy, Findings &findings)
-{
-    const auto isOdd = [](const TargetInput &each) {
-        return servesUsers(*each.settings) && each.isLive() && !isUrlWell(*each.facts);
-    };
-    if ((!proxy.facts->identity && !proxy.facts->health) || std::ranges::any_of(input.targets, isOdd))
-        return;
-    for (ProposedFinding &each : findings.proposed) {
-        Finding &finding = each.finding;
-        if ((finding.code == Code::AnswerUnexpected || finding.code == Code::AnswerMalformed) &&
-            finding.targets == std::vector{proxy.id} && finding.severity == Severity::Warning) {
-            finding.severity = Severity::Critical;
-            finding.evidence.insert(u"otherSite", true);
-        }
-    }
-}
-
 } // namespace
 
 bool isAcceptingInSilence(const Reachability &reachability)
@@ -101,9 +83,6 @@ void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Fin
     const Outcome *last = proxy.isLive() ? lastResultOf(*proxy.facts) : nullptr;
     if (last && last->answered())
         excuseUnreachedNodes(input, *last, findings);
-    else if (last && !last->isFromNode && last->status < 500 &&
-             !QList{401, 403, 429}.contains(last->status)) // those may be meant for us alone
-        raiseOtherSite(input, proxy, findings);
 }
 
 } // namespace rollcall

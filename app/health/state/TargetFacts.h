@@ -131,6 +131,7 @@ struct TargetFacts
     qint64 failedRequests = 0;              ///< of those: no answer, or status 5xx
     std::shared_ptr<const PeerCertificate> certificate;
     QString peerAddress;
+    QString servedAt;                     ///< the `peerAddress` of the last valid answer
     std::vector<Restart> restarts;        ///< restarts observed while watching; the most recent ones, oldest first
     std::chrono::microseconds latency{0}; ///< of the primary probe's last answer
     /// Goroutines (or threads, for products without goroutines) over the last 30 minutes, oldest first. Used by the

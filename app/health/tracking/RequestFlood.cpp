@@ -30,8 +30,9 @@ void RequestFlood::add(const QList<UserRequests> &counters, const std::vector<Us
         for (const UserRequests &each : slow)
             all += each.seconds;
         const double factor = factorOf(most, seconds);
+        // If they have waited for longer than a few readings, they are a backlog that ends.
         if (factor >= (m_readingsLeft > 0 ? 2 : 4) && most.seconds >= std::max(FewestAtOnce * seconds, 0.6 * all) &&
-            most.failed < most.count / 5) {
+            most.failed < most.count / 5 && most.seconds / most.count < std::max(2 * seconds, 30.0)) {
             m_requests = most;
             m_factor = factor;
             m_readingsLeft = 2;

@@ -223,6 +223,8 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         facts.peerAddress = observation.peerAddress;
         result.isNewAddress = true;
     }
+    if (observation.spec->isPrimary && outcome.answered())
+        facts.servedAt = facts.peerAddress;
     if (observation.certificate && (!facts.certificate || *facts.certificate != *observation.certificate)) {
         facts.certificate = observation.certificate;
         result.isRelevant = true;

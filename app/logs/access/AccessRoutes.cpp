@@ -37,11 +37,17 @@ AccessRoutes::AccessRoutes(const QStringList &products)
         for (const QString &row : routesOf(way)) {
             const QByteArrayList words = row.toUtf8().split(' ');
             const int status = words.value(2).toInt();
-            if (products.isEmpty() ? words.value(1) != "/**" : products.contains(way.activity->product))
-                m_routes.push_back({int(&way - activityWays().data()), words[0], words.value(1).mid(1).split('/'),
-                                    std::max(0, status), std::max(0, -status)});
+            const QByteArray path = words.value(1);
+            if (products.isEmpty() ? path == "/**" || path == "/" || path == "/login"
+                                   : !products.contains(way.activity->product))
+                continue;
+            const QJsonObject &activity = way.activity->row;
+            m_routes.push_back({int(&way - activityWays().data()), words[0],
+                                path == "/" ? QByteArrayList() : path.mid(1).split('/'), std::max(0, status),
+                                std::max(0, -status), activity.contains(u"check"), activity.contains(u"onlyRuns")});
         }
     }
+    std::stable_partition(m_routes.begin(), m_routes.end(), [](const Route &each) { return !each.countsOnlyRuns; });
 }
 
 const AccessRoutes::Route *AccessRoutes::find(QByteArrayView method, QByteArrayView path) const

@@ -17,8 +17,10 @@ public:
         int way = 0; ///< its index in activityWays()
         QByteArray method;
         QByteArrayList segments;
-        int success = 0; ///< the only status that is one; 0: the usual ones
-        int idle = 0;    ///< the status of a poll that found nothing to do
+        int success = 0;           ///< the only status that is one; 0: the usual ones
+        int idle = 0;              ///< the status of a poll that found nothing to do
+        bool isForAnybody = false; ///< a success does not show that its client is a user
+        bool countsOnlyRuns = false;
     };
 
     /// Without products, those of all that cannot be mistaken for another's.

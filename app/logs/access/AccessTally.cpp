@@ -3,6 +3,7 @@
 #include "logs/access/AccessTally.h"
 
 #include "cluster/ClusterFile.h"
+#include "logs/LogRoutes.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -69,7 +70,7 @@ void AccessTally::add(const AccessEntry &entry)
         return;
     const AccessRoutes::Route *route = routeOf(entry);
     const std::size_t client = qHash(entry.agent, qHash(entry.client, m_salt));
-    if (!route)
+    if (!route || (route->countsOnlyRuns && !isOfLastingRun(entry, client)))
         return addOther(entry, client);
     if (route->idle > 0 && status == route->idle)
         return;
@@ -77,10 +78,10 @@ void AccessTally::add(const AccessEntry &entry)
     const bool hasWorked =
         route->success > 0 ? status == route->success
                            : status == 304 || status < (activityWays()[std::size_t(route->way)].redirects ? 400 : 300);
-    hasWorked && !entry.isGivenUp ? addSuccess(route->way, entry, client) : addFailure(route->way, entry, client);
+    hasWorked && !entry.isGivenUp ? addSuccess(*route, entry, client) : addFailure(route->way, entry, client);
 }
 
-/// Most of a real client's requests belong to no activity. They raise no alarm, but an incident counts them.
+/// Most of a real client's requests belong to no activity. An incident counts their failures.
 void AccessTally::addOther(const AccessEntry &entry, std::size_t client)
 {
     const int status = entry.status;
@@ -92,8 +93,38 @@ void AccessTally::addOther(const AccessEntry &entry, std::size_t client)
     }
 }
 
-void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t client)
+/// The many routes that belong to no activity would hide each other, so each counts only once its server errors last,
+/// and for its first successes after that.
+bool AccessTally::isOfLastingRun(const AccessEntry &entry, std::size_t client)
 {
+    constexpr int FewestErrors = 5, SuccessesAfter = 20, MostRuns = 200;
+    const bool isError = entry.status >= 500 && entry.status != 501;
+    if (!isError && m_runs.isEmpty())
+        return false;
+    const quint16 route = LogRoute{entry.method, entry.path}.id();
+    if (entry.isGivenUp || route <= LogRoute::Incidental || (!isError && entry.status >= 400) ||
+        (!m_runs.contains(route) && (!isError || !m_clients.contains(client))))
+        return false;
+    if (m_runs.size() >= MostRuns && !m_runs.contains(route))
+        m_runs.erase(std::ranges::min_element(std::as_const(m_runs), {}, &Run::last));
+    Run &run = m_runs[route];
+    if (!isError) {
+        run.errors = 0;
+        const bool counts = run.successesLeft-- > 0;
+        if (!counts)
+            m_runs.remove(route);
+        return counts;
+    }
+    if (entry.at - std::exchange(run.last, entry.at) > FailureMemory || run.errors == 0)
+        std::tie(run.first, run.errors) = std::tuple(entry.at, 0);
+    const bool lasts = ++run.errors >= FewestErrors && entry.at - run.first >= 30'000;
+    run.successesLeft = lasts ? SuccessesAfter : run.successesLeft;
+    return lasts;
+}
+
+void AccessTally::addSuccess(const AccessRoutes::Route &route, const AccessEntry &entry, std::size_t client)
+{
+    const int way = route.way;
     const ActivityWay &tried = activityWays()[std::size_t(way)];
     if (entry.status == 302 && !tried.isPublic && !m_clients.contains(client))
         return; // anybody is sent to the sign-in page
@@ -105,7 +136,7 @@ void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t clie
     WayState &state = m_ways[way];
     state.failed.remove(client);
     state.lastSuccess = m_entries;
-    if (tried.isUnproven)
+    if (tried.isUnproven || route.isForAnybody || route.countsOnlyRuns)
         return;
     m_expired.remove(client);
     m_lastSession = tried.isPublic ? m_lastSession : m_entries;

@@ -39,11 +39,19 @@ private:
         quint64 lastSuccess = 0;            ///< the number of its entry
         std::size_t lastPath = 0;           ///< that failed
     };
+    /// The server errors of one route since its last success.
+    struct Run
+    {
+        qint64 first = 0, last = 0;
+        int errors = 0;
+        int successesLeft = 0; ///< to be counted
+    };
 
     const AccessRoutes::Route *routeOf(const AccessEntry &entry) const;
     AccessRound &roundAt(qint64 at);
     void addOther(const AccessEntry &entry, std::size_t client);
-    void addSuccess(int way, const AccessEntry &entry, std::size_t client);
+    bool isOfLastingRun(const AccessEntry &entry, std::size_t client);
+    void addSuccess(const AccessRoutes::Route &route, const AccessEntry &entry, std::size_t client);
     void addFailure(int way, const AccessEntry &entry, std::size_t client);
     bool hasOnlyItsSessionExpired(std::size_t client);
     void endRound();
@@ -58,6 +66,7 @@ private:
     QHash<std::size_t, quint64> m_expired; ///< known clients without a session, and the entry that first showed it
     quint64 m_lastSession = 0;             ///< the last entry that succeeded with one
     std::map<int, WayState> m_ways;
+    QHash<quint16, Run> m_runs; ///< by LogRoute::id()
     std::deque<AccessRound> m_rounds;
 };
 

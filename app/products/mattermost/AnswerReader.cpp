@@ -43,6 +43,7 @@ QString permissionFor(Topic topic)
     case Topic::SpreadWebSocket:
     case Topic::Jobs:
     case Topic::PartTest:
+    case Topic::Page:
     case Topic::Hello:
         return {};
     }
@@ -117,6 +118,7 @@ Reading readBody(Topic topic, const HttpResult &http)
     case Topic::SpreadWebSocket:
     case Topic::Hello:
     case Topic::PartTest:
+    case Topic::Page:
         break; // handled by separate readers
     }
     return Reading::malformed(u"no reader for it"_s);
@@ -220,6 +222,8 @@ Observation readAnswer(const Answer &answer)
         return readWebSocket(answer);
     if (topic == Topic::PartTest)
         return readPartTest(answer);
+    if (topic == Topic::Page)
+        return readPage(answer);
     if (topic == Topic::Hello)
         return readHello(answer);
     if (topic == Topic::ProxyDistribution || topic == Topic::SpreadWebSocket)

@@ -24,7 +24,6 @@ QString endpointOf(const QString &probe, const QUrl &base)
         {u"canary.join"_s, u"POST /api/v4/channels/{id}/members"_s},
         {u"canary.post"_s, u"POST /api/v4/posts"_s},
         {u"canary.file"_s, u"POST /api/v4/files"_s},
-        {u"canary.page"_s, u"GET /login"_s},
         {u"canary.users"_s, u"POST /api/v4/users/search"_s},
         {u"canary.channels"_s, u"POST /api/v4/teams/{id}/channels/search"_s},
         {u"canary.websocket"_s, u"GET /api/v4/websocket"_s},

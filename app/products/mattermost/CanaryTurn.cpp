@@ -121,7 +121,6 @@ void Turn::posted(const HttpResult &http)
                canary.users.term.isEmpty() ? sender.account().userName : canary.users.term, canary.users.minimum);
         search(u"canary.channels"_s, u"channel search"_s, u"/api/v4/teams/%1/channels/search"_s.arg(sender.teamId()),
                canary.channels.term.isEmpty() ? canary.channel : canary.channels.term, canary.channels.minimum);
-        askPage();
     }
     proceed();
 }
@@ -190,31 +189,6 @@ void Turn::search(const QString &probe, const QString &name, const QString &path
                         name, u"at least %1 found"_s.arg(minimum), got);
                     proceed();
                 });
-}
-
-void Turn::askPage()
-{
-    NodeSession &sender = *m_plan.sender;
-    ++m_open;
-    HttpRequest page = sender.request("GET", u"/login"_s);
-    page.secretHeaders.clear(); // a public page
-    page.maxRedirects = 3;
-    m_calls.ask(std::move(page), [this, &sender](HttpResult &&http) {
-        --m_open;
-        Outcome outcome = judge(http, m_context.clock, {});
-        if (http.status == 404) {
-            // The server runs without the web application.
-            outcome.kind = Outcome::Kind::Absent;
-            outcome.detail = u"HTTP 404"_s;
-        }
-        QString got;
-        if (http.status != 200)
-            got = u"HTTP %1"_s.arg(http.status);
-        else if (!common::looksLikeHtml(http))
-            got = u"HTTP 200 and no web page"_s;
-        sender.voice().tellExpectation(u"canary.page"_s, outcome, u"page"_s, u"HTTP 200 and a web page"_s, got);
-        proceed();
-    });
 }
 
 void Turn::stopWaiting()

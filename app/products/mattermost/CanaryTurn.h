@@ -47,7 +47,6 @@ private:
     void posted(const HttpResult &http);
     void readFiles();
     void search(const QString &probe, const QString &name, const QString &path, const QString &term, int minimum);
-    void askPage();
     void stopWaiting();
     void clearUp(std::size_t deleter);
     void explainRefusal();

@@ -33,6 +33,7 @@ enum class Topic {
     Hello,
     Jobs,
     PartTest,
+    Page,
 };
 
 inline constexpr QLatin1StringView PingPath{"/api/v4/system/ping"};
@@ -107,5 +108,7 @@ std::vector<ProbeSpecPtr> makeJobProbes(const probes::Target &target);
 /// The server's own tests of its parts, as far as they send nothing and change nothing.
 std::vector<ProbeSpecPtr> makePartTests(const ClusterFile &file, const probes::Target &target);
 Observation readPartTest(const Answer &answer);
+/// Whether the web app's first page loads.
+Observation readPage(const Answer &answer);
 
 } // namespace rollcall::mattermost

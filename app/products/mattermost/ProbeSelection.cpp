@@ -241,6 +241,7 @@ bool isWanted(const ProbeSpec &probe, const ClusterFile &file, const std::vector
     case Topic::WebSocket:
     case Topic::ProxyDistribution:
     case Topic::SpreadWebSocket:
+    case Topic::Page:
         return false;
     }
     return false;

@@ -83,11 +83,13 @@ std::vector<ProbeSpecPtr> makeProbes(const ClusterFile &file, TargetId target, c
     const Milliseconds fiveMinutes = std::max<Milliseconds>(5min, each);
     constexpr Milliseconds OnDemand{0};
 
+    const Row page{"page", "/login"_L1, {}, minute, 0.9, Topic::Page, false, false};
     if (settings.isProxy) {
         std::vector<ProbeSpecPtr> probes{apiProbe({"ping", PingPath, {}, each, 0, Topic::ProxyPing, false, false}, at)};
         if (!isCanaryAtWork(file, at))
             probes.push_back(makeWebSocketProbe(file, at));
         probes.push_back(makeOriginProbe(file, at));
+        probes.push_back(apiProbe(page, at));
         for (ProbeSpecPtr &probe : makeDistributionProbes(file, at))
             probes.push_back(std::move(probe));
         return probes;
@@ -105,6 +107,7 @@ std::vector<ProbeSpecPtr> makeProbes(const ClusterFile &file, TargetId target, c
         {"schema.version", "/api/v4/system/schema/version"_L1, {}, each, 0.25, Topic::SchemaVersion, true, true},
         {"plugins.statuses", "/api/v4/plugins/statuses"_L1, {}, minute, 0.7, Topic::Plugins, true, true},
         {"config", "/api/v4/config"_L1, {}, OnDemand, 0, Topic::Config, true, true},
+        page,
     };
     std::vector<ProbeSpecPtr> probes;
     for (const Row &row : rows) {

@@ -169,7 +169,7 @@ void HostInspector::askHost(Visit &visit, const TargetState &node)
                     visit.result.insert(name, withoutSecrets(read, m_watch));
                 else if (!agreedCommands(*m_agreements)(machine, command))
                     visit.result.insert(u"unagreed"_s, true);
-                else if (!outcome.reason.isEmpty() && name != u"files" &&
+                else if (!outcome.reason.isEmpty() && name != u"files" && name != u"sockets" &&
                          name != u"limits") // they fail without a process
                     visit.result.insert(u"reason"_s, outcome.reason);
             });

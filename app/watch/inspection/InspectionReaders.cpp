@@ -4,6 +4,7 @@
 #include "base/JsonReading.h"
 #include "cluster/ProductProfile.h"
 #include "logs/LogLine.h"
+#include <QHostAddress>
 #include <QJsonArray>
 #include <QRegularExpression>
 
@@ -153,6 +154,27 @@ QJsonObject ageIn(const QString &output, const HostMachine &machine)
             {u"young"_s, age < profileOf(machine.product).startupGrace}};
 }
 
+/// Of the lines of `ss -l`. The host of a wildcard may be empty.
+QList<QUrl> localAddressesIn(const QString &output)
+{
+    static const QRegularExpression row(uR"(LISTEN +\d+ +\d+ +\[?([^\s\]%]{1,45})\S{0,20}:(\d{1,5}) )"_s);
+    QList<QUrl> all;
+    for (const QRegularExpressionMatch &match : row.globalMatch(output)) {
+        QUrl &address = all.emplace_back();
+        address.setHost(QHostAddress(match.captured(1)).toString());
+        address.setPort(match.captured(2).toUShort());
+    }
+    return all;
+}
+
+QJsonObject socketsIn(const QString &output)
+{
+    QJsonArray ports;
+    for (const QUrl &each : localAddressesIn(output).mid(0, 20))
+        ports << each.port();
+    return ports.isEmpty() ? QJsonObject() : QJsonObject{{u"ports"_s, ports}};
+}
+
 QJsonObject listenerIn(const QString &output, const HostMachine &machine)
 {
     static const QRegularExpression user(uR"-(\("([^"\n]{1,32})",pid=([1-9]\d{0,8}),)-"_s);
@@ -174,6 +196,15 @@ QJsonObject listenerIn(const QString &output, const HostMachine &machine)
     static const QRegularExpression queued(uR"(LISTEN +[1-9])"_s);
     result.insert(u"waiting"_s, output.contains(queued));
     result.insert(u"own"_s, program == own);
+    // One that is bound to other addresses does not get this computer's connections.
+    const QList<QUrl> bound = localAddressesIn(output);
+    const auto isOther = [asked = QHostAddress(machine.address)](const QUrl &each) {
+        const QHostAddress address(each.host());
+        return !asked.isNull() && !address.isNull() && address != asked && address != QHostAddress::AnyIPv4 &&
+               address != QHostAddress::AnyIPv6;
+    };
+    if (!bound.isEmpty() && std::ranges::all_of(bound, isOther))
+        result.insert(u"only"_s, bound.front().host());
     result.insert(u"foreign"_s, pids.size() == 1 && !own.isEmpty() && program != own && !fronts.contains(program));
     return result;
 }
@@ -235,6 +266,8 @@ QJsonObject readInspection(const QString &command, const QString &output, const 
         return ageIn(output, machine);
     if (command == u"listener")
         return listenerIn(output, machine);
+    if (command == u"sockets")
+        return socketsIn(output);
     if (command.endsWith(u"disks"))
         return diskIn(output);
     if (command == u"memory-kills")

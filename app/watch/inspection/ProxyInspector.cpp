@@ -55,13 +55,21 @@ bool ProxyInspector::lookOnce()
         if (finding.severity >= Severity::Warning && familyOf(finding.code) != Family::Certificates)
             symptoms.insert(finding.code);
     }
-    Milliseconds pause = file.interval * (symptoms != m_symptoms ? 1 : symptoms.isEmpty() ? 20 : 4);
+    const QJsonValue way = state->target(file.proxyId()).facts.inspected[u"proxy"][u"way"];
+    if (m_hasDoubt || way[u"unsure"].toBool() || !way[u"blocked"].toObject().isEmpty() ||
+        std::ranges::any_of(state->findings,
+                            [](const Finding &each) { return each.evidence.contains(u"proxyStatus"); }))
+        symptoms.insert(Code::ActivityFailing);
+    const bool isNews = symptoms != m_symptoms || m_hasDoubt || way[u"unsure"].toBool();
+    Milliseconds pause = file.interval * (isNews ? 1 : symptoms.isEmpty() ? 20 : 4);
     if (file.rules->logInterval > Milliseconds::zero())
         pause = std::min(pause, file.rules->logInterval);
     // Where nothing can be read, sudo may mail each refusal to root.
-    if (m_at && m_clock.now() < *m_at + (m_hasRun && m_outputs.isEmpty() ? std::chrono::minutes(5) : pause))
+    const bool isShutOut = m_hasRun && m_outputs.size() == m_outputs.count(WayCommand);
+    if (m_at && m_clock.now() < *m_at + (isShutOut ? std::chrono::minutes(5) : pause))
         return false;
     m_symptoms = symptoms;
+    m_hasDoubt = false;
     m_watch.logs().readProxy(symptoms.isEmpty() ? pause + file.interval : Milliseconds());
     begin(machine);
     return true;
@@ -71,13 +79,15 @@ void ProxyInspector::begin(const HostMachine &machine)
 {
     m_at = m_clock.now();
     m_output.clear();
-    m_outputs.clear();
+    m_formerWay = std::exchange(m_outputs, {}).value(WayCommand);
     m_reason.clear();
     m_hasRun = m_hasEnded = false;
     QStringList names;
     for (const HostCommand &command : inspectionCommands(machine))
         names << command.name;
     names.removeAll(InspectionPrefix + u"log"_s);
+    if (m_symptoms.isEmpty())
+        names.removeAll(InspectionPrefix + WayCommand);
     m_collection = m_watch.hosts().collect(machine, names);
     connect(m_collection.get(), &HostCollection::output, this,
             [this](const HostCommand &, const QByteArray &chunk) { m_output += chunk; });
@@ -112,8 +122,16 @@ void ProxyInspector::report()
     if (const ClusterStatePtr state = m_watch.state(); state->file->hasProxy()) {
         const QString name = state->file->targetName(state->file->proxyId());
         QJsonObject result = readProxy(*state, m_outputs, m_errors, m_clock.utc().toMSecsSinceEpoch());
+        // A node may have been restarting at one look.
+        if (QJsonObject way =
+                readWay(*state, m_outputs.value(WayCommand), m_isOneRound ? m_outputs.value(WayCommand) : m_formerWay);
+            !way.isEmpty()) {
+            way.insert(u"whileSilent", m_symptoms.contains(Code::ProxyUnreachable));
+            result.insert(u"way", way);
+        }
         QString reason = m_reason.isEmpty() ? m_watch.logs().sshFaults().value(name) : m_reason;
-        if (reason.isEmpty() && result.value(u"read").toArray().size() < m_asked + (m_errors ? 1 : 0))
+        if (reason.isEmpty() &&
+            result.value(u"read").toArray().size() + (result.contains(u"way") ? 1 : 0) < m_asked + (m_errors ? 1 : 0))
             reason = m_outputs.size() < m_asked ? u"no answer in time"_s : u"the output was not understood"_s;
         if (!reason.isEmpty())
             result.insert(u"reason", reason);

@@ -15,6 +15,8 @@ public:
     ProxyInspector(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell);
 
     bool lookOnce() override;
+    /// Follows a request at the next chance, although no finding is about the proxy.
+    void noteDoubt() { m_hasDoubt = true; }
 
 private:
     void begin(const HostMachine &machine);
@@ -34,9 +36,11 @@ private:
     QSet<Code> m_symptoms;
     QByteArray m_output;
     QMap<QString, QByteArray> m_outputs;
+    QByteArray m_formerWay; ///< the output of WayCommand in the look before
     QString m_reason;
     std::optional<ProxyErrors> m_errors; ///< that were last judged
     qsizetype m_asked = 0;
+    bool m_hasDoubt = false;
     bool m_hasEnded = false;
     bool m_hasRun = false; ///< a command has run to its end
 };

@@ -133,8 +133,7 @@ private:
 
     void judgeServers()
     {
-        QJsonArray unused;
-        std::size_t used = 0;
+        QJsonArray used, unused;
         for (const TargetStatePtr &node : std::span(m_state.targets).first(m_state.file->nodes.size())) {
             if (!countsForUsers(*m_state.file, node->id))
                 continue;
@@ -142,12 +141,13 @@ private:
             if (own == m_servers.end())
                 judgePort(*node);
             else if (own->status.isEmpty())
-                ++used;
+                used << node->settings.name;
             else
                 unused << u"%1 (%2)"_s.arg(node->settings.name, Wording::plain(own->status, 30));
         }
         m_result.insert(u"unused", unused);
-        m_result.insert(u"usesAll", used == servingNodeCount(*m_state.file));
+        m_result.insert(u"used", used);
+        m_result.insert(u"usesAll", std::cmp_equal(used.size(), servingNodeCount(*m_state.file)));
     }
 
     /// Another port may be meant: if the product has several, or if all nodes have one and it works.
@@ -205,6 +205,48 @@ QJsonObject readProxy(const ClusterState &state, const QMap<QString, QByteArray>
                       const std::optional<ProxyErrors> &errors, qint64 now)
 {
     return ProxyReader(state).read(outputs, errors, now);
+}
+
+QJsonObject readWay(const ClusterState &state, const QByteArray &output, const QByteArray &before)
+{
+    const auto valueIn = [](const QByteArray &text, const QString &key) {
+        const QByteArray start = '\n' + key.toUtf8() + '=', lines = '\n' + text;
+        const qsizetype at = lines.indexOf(start);
+        return at < 0 ? QByteArray() : lines.mid(at + start.size(), 300).split('\n').front();
+    };
+    // A name that is unknown there, or a missing tool, says nothing of the way.
+    const auto failureIn = [](const QByteArray &result) {
+        return result.startsWith("124") || result.endsWith("No route to host") ? u"timeout"_s
+               : result.endsWith("Connection refused")                         ? u"refused"_s
+                                                                               : QString();
+    };
+    const QByteArray processes = valueIn(output, u"Processes"_s), listeners = valueIn(output, u"Listeners"_s);
+    if (processes.isEmpty())
+        return {};
+    QJsonObject way{{u"program"_s, proxyKindOf(state) == u"haproxy" ? u"HAProxy"_s : u"nginx"_s},
+                    {u"runs"_s, processes.toInt() > 0}};
+    if (!listeners.isEmpty())
+        way.insert(u"listens", listeners.toInt() > 0);
+    QJsonArray reached;
+    QJsonObject blocked;
+    for (const TargetStatePtr &node : std::span(state.targets).first(state.file->nodes.size())) {
+        const QUrl &url = node->settings.url;
+        const QString key = u"To %1 %2"_s.arg(url.host()).arg(url.port(url.scheme() == u"https" ? 443 : 80));
+        const QByteArray result = valueIn(output, key);
+        const Reachability &reach = node->facts.reachability;
+        if (result.trimmed() == "0")
+            reached << node->settings.name;
+        else if (failureIn(result).isEmpty() || !reach.isLive() || !node->settings.connectTo.isEmpty() ||
+                 (reach.beganWhileWatched && state.at - reach.answersSince < 2 * state.file->interval))
+            continue;
+        else if (failureIn(valueIn(before, key)).isEmpty())
+            way.insert(u"unsure", true);
+        else
+            blocked.insert(node->settings.name, failureIn(result));
+    }
+    way.insert(u"reached", reached);
+    way.insert(u"blocked", blocked);
+    return way;
 }
 
 } // namespace rollcall

@@ -185,6 +185,17 @@ TEST_F(ProxyInspection, ARuleThatTurnsUsersAwayIsNamedInTheWordsOfNginx)
         << watch->out.toStdString();
 }
 
+TEST_F(ProxyInspection, AProxyThatRunsIsNotCalledDown)
+{
+    nginx();
+    m_file.insert(u"publicUrl", u"http://127.0.0.9:%1"_s.arg(m_port));
+    expectProblem("The public address does not answer: nginx listens, but", "a firewall or security group");
+    EXPECT_THAT(m_said, HasSubstr("can connect to node1, node2 and node3"));
+    m_file.insert(u"publicUrl", u"http://127.0.0.1:%1"_s.arg(freePort()));
+    expectProblem("nginx runs, but does not listen on its port", "correct its listen line");
+    expectProblem("The public address does not answer: connection refused", "whether it runs", {});
+}
+
 TEST_F(ProxyInspection, NamesTheFaultsOfHaProxy)
 {
     haproxy("@3@", wrongPort());

@@ -90,6 +90,21 @@ TEST(RealServers, ACauseNeedsNoRowOfItsOwn)
     }
 }
 
+TEST(RealServers, APartThatWorksIsNotSaidToFail)
+{
+    for (const auto &[name, said, unsaid] :
+         {std::tuple(u"sync-standby"_s, u"synchronous replica"_s, u"[Ff]ile store|overloaded"_s),
+          {u"listen-port"_s, u"See where it listens"_s, u"is down|Start the server"_s}}) {
+        const QStringList problems = problemsIn(name, {});
+        EXPECT_FALSE(problems.filter(said).isEmpty()) << qPrintable(name);
+        for (const QString &each : problems) {
+            const QJsonObject problem = QJsonDocument::fromJson(each.toUtf8()).object();
+            const QString told = problem[u"headline"].toString() + problem[u"advice"][0][u"text"].toString();
+            EXPECT_FALSE(told.contains(QRegularExpression(unsaid))) << qPrintable(told);
+        }
+    }
+}
+
 TEST(RealServers, ACrawlerIsNoFault)
 {
     EXPECT_EQ(problemsIn(u"control-crawler"_s, {}), QStringList());
@@ -100,6 +115,7 @@ TEST(RealServers, EachFaultIsOneIncidentOfItsTrueLength)
     for (const auto &[name, kind, seconds, cause] :
          {std::tuple(u"database-dns"_s, u"outageSeconds"_s, 120, "database"),
           {u"proxy-cert"_s, u"outageSeconds"_s, 110, "certificate of the proxy had expired"},
+          {u"cert-chain"_s, u"outageSeconds"_s, 158, "certificate"},
           {u"attachments-off"_s, u"degradedSeconds"_s, 150, "because .*EnableFileAttachments"},
           {u"s3-cert"_s, u"degradedSeconds"_s, 130, "certificate of the S3"}}) {
         SCOPED_TRACE(name.toStdString());

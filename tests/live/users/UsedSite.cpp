@@ -21,6 +21,18 @@ QByteArray bytesIn(const QString &path)
     return file.open(QFile::ReadOnly) ? file.readAll().trimmed() : QByteArray();
 }
 
+struct DelayedCall final : HttpCall
+{
+    std::unique_ptr<Timer> timer;
+    std::unique_ptr<HttpCall> sent;
+
+    void cancel() override
+    {
+        if (sent)
+            sent->cancel();
+    }
+};
+
 QString clockTime(qint64 at)
 {
     return QDateTime::fromMSecsSinceEpoch(at).toUTC().toString(u"HH:mm:ss ");
@@ -81,6 +93,17 @@ std::unique_ptr<HttpCall> UsedSite::start(std::shared_ptr<const HttpRequest> req
                 result.body = m_noise->mixedInto(result.body, most, now(), *users);
             finished(std::move(result));
         });
+    }
+    if (const Milliseconds delay = !answer && delayOf ? delayOf(*request) : 0ms; delay > 0ms) {
+        auto call = std::make_unique<DelayedCall>();
+        call->timer = clock.makeTimer([this, &sent = call->sent, request, delay, finished = std::move(finished)] {
+            sent = http.start(request, [delay, finished](HttpResult &&result) {
+                result.timings.total += delay;
+                finished(std::move(result));
+            });
+        });
+        call->timer->startAt(clock.now() + delay);
+        return call;
     }
     if (!answer)
         return http.start(std::move(request), std::move(finished));

@@ -60,6 +60,8 @@ public:
     std::unique_ptr<SimulatedUsers> users;
     /// Answers Rollcall's own requests in the cluster's place.
     std::function<Answer(const HttpRequest &)> intercept;
+    /// How long Rollcall's own requests take to get there.
+    std::function<Milliseconds(const HttpRequest &)> delayOf;
 
 private:
     std::unique_ptr<HttpCall> start(std::shared_ptr<const HttpRequest> request, Finished finished) override;

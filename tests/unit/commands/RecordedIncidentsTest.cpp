@@ -74,18 +74,19 @@ void expectLines(const char *recording, std::initializer_list<Expected> expected
 
 TEST(RecordedIncidents, ACrashAndAHang)
 {
-    expectLines("crash-and-hang", {
-                                      {"06:13:20", "06:13:30", "ok All 3 nodes are healthy on 5.35.4."},
-                                      {"06:14:15", "06:14:45",
-                                       "critical app2 is down: connection refused, twice in 15 s; app1 and app3 are "
-                                       "healthy on 5.35.4."},
-                                      {"06:15:12", "06:15:30", "ok All 3 nodes are healthy on 5.35.4."},
-                                      {"06:16:03", "06:16:35",
-                                       "critical app3 is down: no answer within 5 s, twice; the proxy still sends "
-                                       "people to app3, which does not answer (2 of 4 requests failed); app1 and app2 "
-                                       "are healthy on 5.35.4."},
-                                      {"06:17:06", "06:17:25", "ok All 3 nodes are healthy on 5.35.4."},
-                                  });
+    expectLines("crash-and-hang",
+                {
+                    {"06:13:20", "06:13:30", "ok All 3 nodes are healthy on 5.35.4."},
+                    {"06:14:15", "06:14:45",
+                     "critical app2 is down: connection refused, twice in 15 s; app1 and app3 are "
+                     "healthy on 5.35.4."},
+                    {"06:15:12", "06:15:30", "ok All 3 nodes are healthy on 5.35.4."},
+                    {"06:16:03", "06:16:35",
+                     "critical app3 cannot be reached: no answer within 5 s, twice; the proxy still sends "
+                     "people to app3, which does not answer (2 of 4 requests failed); app1 and app2 "
+                     "are healthy on 5.35.4."},
+                    {"06:17:06", "06:17:25", "ok All 3 nodes are healthy on 5.35.4."},
+                });
 }
 
 TEST(RecordedIncidents, AStoppedDatabaseAndACutInTheNetwork)

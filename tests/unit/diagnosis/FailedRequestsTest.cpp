@@ -47,7 +47,7 @@ TEST_F(FailedRequests, AFaultOfAllNodesAlikeIsAnOutageAtTheNextReading)
     EXPECT_EQ(bench.findings(), QStringList{u"critical errors.high app1,app2,app3"_s});
     EXPECT_EQ(bench.verdict(), u"64 % of requests fail, on all nodes."_s);
     QJsonObject impact = toJson(userImpactOf(*bench.state()));
-    EXPECT_EQ(impact.take(u"activities").toArray().size(), 10);
+    EXPECT_EQ(impact.take(u"activities").toArray().size(), 11);
     EXPECT_EQ(
         bytes(impact),
         R"({"failedShare":0.64,"level":"outage","text":"Users get errors: 960 of the last 1500 requests failed."})");

@@ -414,9 +414,9 @@ TEST(Offline, SilenceAloneNamesBothPossibilities)
         goSilent(bench, from);
         EXPECT_EQ(bench.findings(), lines("critical node.unreachable app1", "critical node.unreachable app2",
                                           "critical node.unreachable app3"));
-        EXPECT_EQ(bench.verdict(),
-                  u"app1, app2 and app3 are down: no answer within 5 s, twice; all fell silent, so either the cluster "
-                  "or this computer's connection to it has failed."_s);
+        EXPECT_EQ(bench.verdict(), u"app1, app2 and app3 cannot be reached: no answer within 5 s, twice; all fell "
+                                   u"silent, so either the cluster "
+                                   "or this computer's connection to it has failed."_s);
     }
 }
 

@@ -284,5 +284,6 @@ TEST_F(Told, ANodeThatHangsItselfIsDown)
             bench.fail(3, NetFailure::Timeout, probe);
         bench.told();
     }
-    EXPECT_EQ(bench.told(), u"app3 is down: no answer within 5 s, twice; app1 and app2 are healthy on 10.11.2."_s);
+    EXPECT_EQ(bench.told(),
+              u"app3 cannot be reached: no answer within 5 s, twice; app1 and app2 are healthy on 10.11.2."_s);
 }

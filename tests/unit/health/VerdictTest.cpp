@@ -77,12 +77,12 @@ TEST(Verdict, ANodeDown)
 TEST(Verdict, DownInOtherWays)
 {
     const std::pair<NetFailure, QString> table[] = {
-        {NetFailure::Timeout, u"app1 is down: no answer within 5 s; app2 is healthy on 10.11.2."_s},
-        {NetFailure::NameNotFound, u"app1 is down: its name does not resolve; app2 is healthy on 10.11.2."_s},
-        {NetFailure::Reset, u"app1 is down: connection reset; app2 is healthy on 10.11.2."_s},
+        {NetFailure::Timeout, u"app1 cannot be reached: no answer within 5 s; app2 is healthy on 10.11.2."_s},
+        {NetFailure::NameNotFound, u"app1 cannot be reached: its name does not resolve; app2 is healthy on 10.11.2."_s},
+        {NetFailure::Reset, u"app1 cannot be reached: connection reset; app2 is healthy on 10.11.2."_s},
         {NetFailure::Closed,
-         u"app1 is down: connection closed before the answer was complete; app2 is healthy on 10.11.2."_s},
-        {NetFailure::NoRoute, u"app1 is down: no route to host; app2 is healthy on 10.11.2."_s},
+         u"app1 cannot be reached: connection closed before the answer was complete; app2 is healthy on 10.11.2."_s},
+        {NetFailure::NoRoute, u"app1 cannot be reached: no route to host; app2 is healthy on 10.11.2."_s},
     };
     for (const auto &[failure, expected] : table) {
         Bench bench(2);
@@ -99,7 +99,7 @@ TEST(Verdict, DownByTimeoutTwice)
     bench.pingAll();
     bench.down(1, NetFailure::Timeout);
     bench.ping(2);
-    EXPECT_EQ(bench.verdict(), u"app1 is down: no answer within 5 s, twice; app2 is healthy on 10.11.2."_s);
+    EXPECT_EQ(bench.verdict(), u"app1 cannot be reached: no answer within 5 s, twice; app2 is healthy on 10.11.2."_s);
 }
 
 TEST(Verdict, ManyDownAreFiveNames)
@@ -136,7 +136,7 @@ TEST(Verdict, NoMoreThanFiveCriticalNodesInAll)
     }
     bench.ping(8);
     EXPECT_EQ(bench.verdict(),
-              u"app1, app2, app3 and app4 are down: connection refused; app5 is down: no answer within "
+              u"app1, app2, app3 and app4 are down: connection refused; app5 cannot be reached: no answer within "
               "5 s; 2 more are critical; app8 is healthy on 10.11.2."_s);
 }
 
@@ -271,8 +271,9 @@ TEST(Verdict, Proxy)
     Bench bench(2, true);
     bench.pingAll();
     bench.down(0, NetFailure::Refused);
-    EXPECT_EQ(bench.verdict(),
-              u"The proxy is down: connection refused, twice in 15 s; both nodes are healthy on 10.11.2."_s);
+    EXPECT_EQ(
+        bench.verdict(),
+        u"The public address does not answer: connection refused, twice in 15 s; both nodes are healthy on 10.11.2."_s);
     Bench error(2, true);
     error.pingAll();
     error.observe(0, u"ping"_s, error.outcome(Outcome::Kind::Unexpected, 502));
@@ -364,8 +365,8 @@ TEST(Verdict, IsTranslatable)
     const auto state = bench.state();
     const Wording german({[](const char *source, int) {
         static const QMap<QByteArray, QString> words{
-            {"{nodes} is down: {reason}, twice in {retryAfterMs}",
-             u"ausgefallen ist {nodes}, zweimal in {retryAfterMs}: {reason}"_s},
+            {"{nodes} is down", u"ausgefallen ist {nodes}"_s},
+            {"{clause}: {why}, twice in {retryAfterMs}", u"{clause}, zweimal in {retryAfterMs}: {why}"_s},
             {"connection refused", u"Verbindung abgelehnt"_s},
             {"{nodes} is healthy on {version}", u"mit {version} sind {nodes} gesund"_s},
             {"{list} and {last}", u"{list} und {last}"_s},

@@ -16,8 +16,7 @@ TEST_F(CanaryTest, InOneRoundEachPostsOnceAndAllHear)
     const auto delivery = fact<DeliveryFact>(u"app2 canary.delivery"_s);
     EXPECT_EQ(delivery->deliveries.front().latency, 12ms);
     EXPECT_TRUE(messages.empty()) << "something was left behind";
-    for (const QString &probe :
-         {u"account"_s, u"channel"_s, u"join"_s, u"post"_s, u"users"_s, u"channels"_s, u"page"_s})
+    for (const QString &probe : {u"account"_s, u"channel"_s, u"join"_s, u"post"_s, u"users"_s, u"channels"_s})
         EXPECT_EQ(complaint(u"app3 canary."_s + probe), QString()) << probe.toStdString();
     EXPECT_TRUE(fact<ComponentsFact>(u"app1 canary.file"_s)->components.front().ok);
     EXPECT_EQ(asked("GET", u"/api/v4/files/"_s), 6);
@@ -35,12 +34,11 @@ TEST_F(CanaryTest, TellsWhetherItsAccountIsABot)
     EXPECT_EQ(fact<SettingsFact>(u"app2 canary.account"_s)->values.value(u"canary.account"_s), u"bot"_s);
 }
 
-TEST_F(CanaryTest, TheTokenGoesWithEverythingButThePage)
+TEST_F(CanaryTest, TheTokenGoesWithEverything)
 {
     runRound();
     for (const auto &request : http.requests) {
-        const bool isPage = request->url.path() == u"/login"_s;
-        ASSERT_EQ(request->secretHeaders.size(), isPage ? 0U : 1U) << request->url.path().toStdString();
+        ASSERT_EQ(request->secretHeaders.size(), 1U) << request->url.path().toStdString();
         EXPECT_FALSE(request->body.contains("t0ken"));
         for (const HttpHeader &header : request->headers)
             EXPECT_NE(header.name.toLower(), "x-requested-with");
@@ -237,17 +235,12 @@ TEST_F(CanaryTest, WhatItExpectsAndWhatItGot)
 {
     replies[u"POST 127.0.0.2 /api/v4/users/search"_s] = FakeHttp::answer(200, "[]");
     replies[u"POST 127.0.0.3 /api/v4/teams/"_s] = FakeHttp::answer(500, R"({"id":"app.channel.search.app_error"})");
-    replies[u"GET 127.0.0.2 /login"_s] = FakeHttp::answer(503, "maintenance");
-    replies[u"GET 127.0.0.3 /login"_s] = FakeHttp::recorded(readData(u"mattermost/5.35.4/login-page.http"_s));
     replies[u"POST 127.0.0.4 /api/v4/channels/"_s] =
         FakeHttp::recorded(readData(u"mattermost/5.35.4/channel-join.http"_s));
     runRound();
     EXPECT_EQ(complaint(u"app1 canary.users"_s), u"user search: 0 found"_s);
     EXPECT_EQ(complaint(u"app2 canary.channels"_s), u"channel search: HTTP 500: app.channel.search.app_error"_s);
-    EXPECT_EQ(complaint(u"app1 canary.page"_s), u"page: HTTP 503"_s);
-    EXPECT_EQ(outcome(u"app2 canary.page"_s).kind, Outcome::Kind::Absent);
     EXPECT_EQ(complaint(u"app3 canary.join"_s), u"channel join: HTTP 404: app.team.get_member.missing.app_error"_s);
-    EXPECT_EQ(complaint(u"app3 canary.page"_s), QString());
 }
 
 TEST_F(CanaryTest, TermsAndMinimumsAreTheFiles)

@@ -73,6 +73,7 @@ TEST(MattermostProbes, WithAToken)
         {u"schema.version"_s, api + u"system/schema/version"_s, 15s, false, false, true},
         {u"plugins.statuses"_s, api + u"plugins/statuses"_s, 60s, false, false, true},
         {u"config"_s, api + u"config"_s, 0s, false, false, true},
+        {u"page"_s, u"http://10.10.10.1:8065/login"_s, 60s, false, false, false},
         {u"metrics"_s, metrics + u"/metrics"_s, 15s, false, false, false},
         {u"goroutine.profile"_s, metrics + u"/debug/pprof/goroutine?debug=1"_s, 0s, false, false, false},
         {u"test.ldap"_s, api + u"ldap/test"_s, 0s, false, false, true},
@@ -102,7 +103,7 @@ TEST(MattermostProbes, WithoutATokenLeavesOutWhatNeedsOne)
 {
     const std::vector<Row> rows = rowsOf(threeNodes(), TargetId{1}, {});
     EXPECT_EQ(idsOf(rows), (QStringList{u"ping"_s, u"ping.enhanced"_s, u"config.client"_s, u"license.client"_s,
-                                        u"metrics"_s, u"goroutine.profile"_s, u"gossip"_s}));
+                                        u"page"_s, u"metrics"_s, u"goroutine.profile"_s, u"gossip"_s}));
     for (const Row &row : rows)
         EXPECT_FALSE(row.hasToken);
 }
@@ -111,15 +112,16 @@ TEST(MattermostProbes, WithoutMetrics)
 {
     ClusterFile file = threeNodes();
     file.nodes[0].metrics = MetricsSettings{false, 8067, u"/metrics"_s};
-    EXPECT_EQ(idsOf(rowsOf(file, TargetId{0}, {})),
-              (QStringList{u"ping"_s, u"ping.enhanced"_s, u"config.client"_s, u"license.client"_s, u"gossip"_s}));
-    EXPECT_EQ(idsOf(rowsOf(file, TargetId{1}, {})).size(), 7);
+    EXPECT_EQ(idsOf(rowsOf(file, TargetId{0}, {})), (QStringList{u"ping"_s, u"ping.enhanced"_s, u"config.client"_s,
+                                                                 u"license.client"_s, u"page"_s, u"gossip"_s}));
+    EXPECT_EQ(idsOf(rowsOf(file, TargetId{1}, {})).size(), 8);
 }
 
 TEST(MattermostProbes, OfTheProxyThePingDecides)
 {
     const std::vector<Row> wanted = {
-        {u"ping"_s, u"https://chat.example.com/api/v4/system/ping"_s, 15s, true, false, false}};
+        {u"ping"_s, u"https://chat.example.com/api/v4/system/ping"_s, 15s, true, false, false},
+        {u"page"_s, u"https://chat.example.com/login"_s, 60s, false, false, false}};
     EXPECT_EQ(rowsOf(threeNodes(), TargetId{3}, withToken()), wanted);
     EXPECT_TRUE(probeNamed(threeNodes(), TargetId{3}, u"ping"_s)->http().freshConnection);
     EXPECT_FALSE(probeNamed(threeNodes(), TargetId{0}, u"ping"_s)->http().freshConnection);

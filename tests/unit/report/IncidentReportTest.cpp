@@ -58,7 +58,7 @@ TEST(IncidentReport, TellsEachIncidentOfARealRecording)
     const std::vector<IncidentCase> &cases = source.value().cases();
     ASSERT_EQ(cases.size(), 2U);
     EXPECT_THAT(markdownOf(source.value().completed(cases[0])),
-                AllOf(HasSubstr("# app3 was down"), HasSubstr("at its worst"), Not(HasSubstr("app2 is down"))));
+                AllOf(HasSubstr("# No answer from app3"), HasSubstr("at its worst"), Not(HasSubstr("app2 is down"))));
     EXPECT_THAT(markdownOf(source.value().completed(cases[1])),
                 AllOf(HasSubstr("# app2 was down"), HasSubstr("| Latency |"), HasSubstr("app2 restarted"),
                       HasSubstr("The incident ended"), Not(HasSubstr("raw answers")), Not(HasSubstr("no readings"))));

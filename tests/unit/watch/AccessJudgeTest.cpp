@@ -232,5 +232,26 @@ TEST(AccessLogOfGitLab, CountsRunnersAndGraphQl)
     EXPECT_EQ(after("POST /api/graphql", 200), "");
 }
 
+TEST(OtherRoutes, OnlyServerErrorsThatLastOnOneRouteAreAFault)
+{
+    LoggedSite site;
+    const auto round = [&site](int client, int status, int ofOthers = 200) {
+        for (int i = 0; i < 3; ++i) {
+            site.request(1, LoggedSite::Read, 200);
+            site.request(1, "GET /api/v4/users/me/preferences", ofOthers);
+            site.request(client, "POST /api/v4/reactions", status);
+        }
+        return site.read();
+    };
+    for (int i = 0; i < 10; ++i)
+        EXPECT_EQ(round(1, i % 2 == 0 ? 500 : 200), "") << "they come and go";
+    for (int i = 0; i < 10; ++i)
+        EXPECT_EQ(round(2, 500), "") << "a stranger";
+    for (int i = 0; i < 4; ++i)
+        round(1, 500);
+    EXPECT_EQ(round(1, 500), "other");
+    EXPECT_EQ(round(1, 200), "");
+}
+
 } // namespace
 } // namespace rollcall::test

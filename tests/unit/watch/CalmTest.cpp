@@ -218,7 +218,8 @@ TEST_P(Calm, AllApiPortsHangWhileTheMetricsAnswer)
         if (question.path != "/metrics"_L1)
             reply = FakeHttp::hang();
     });
-    EXPECT_THAT(lines, ElementsAre(AllOf(StartsWith("app1, app2 and app3 are down"), HasSubstr("/metrics")), Healthy));
+    EXPECT_THAT(
+        lines, ElementsAre(AllOf(StartsWith("app1, app2 and app3 cannot be reached"), HasSubstr("/metrics")), Healthy));
 }
 
 TEST_P(Calm, AllNodesAreDownBehindTheProxy)

@@ -221,7 +221,7 @@ TEST_F(GitLabRoles, OnlyNodesThatServeUsersCountForTheImpact)
     EXPECT_THAT(impact(), HasSubstr("Users are being served"));
     m_replies[u"rails1"_s] = m_replies[u"rails2"_s] = FakeHttp::failure(NetFailure::Refused);
     m_clock.advance(45s);
-    EXPECT_THAT(impact(), HasSubstr(" is down: no node"));
+    EXPECT_THAT(impact(), HasSubstr(" is down: every node refuses"));
 }
 
 TEST_F(GitLabRoles, AGitalyThatIsDownExplainsItsStorageButSidekiqDoesNot)

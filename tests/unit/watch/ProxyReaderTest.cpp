@@ -63,6 +63,32 @@ TEST_F(ProxyReading, OnlyRefusalsOfTheApiThatGoOnMayBeThoseOfUsers)
     EXPECT_FALSE(recurs("/api/v4/users/me", "11:58:20 11:58:35 11:58:50")) << "it has ceased";
 }
 
+TEST_F(ProxyReading, TheProxyIsDownOnlyIfItsMachineShowsThat)
+{
+    const auto headline = [this](const QByteArray &output, bool isFresh = true) {
+        QJsonObject way = readWay(*state(), output, {});
+        way.insert(u"whileSilent", isFresh);
+        bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, {{u"way"_s, way}}}});
+        causeOfOutage(NetFailure::Refused);
+        return headlineOf(*bench.state(), Wording()).toStdString();
+    };
+    EXPECT_EQ(headline("Processes=0\nListeners=0\n"), "The proxy is down: nginx is not running");
+    for (const std::string &unproven : {headline("Processes=0\nListeners=1\n"), headline("Processes=0\n"),
+                                        headline("Processes=0\nListeners=0\n", false), headline({})})
+        EXPECT_TRUE(unproven.starts_with("The public address does not answer: connection refused")) << unproven;
+}
+
+TEST_F(ProxyReading, ANodeIsBlockedOnlyIfTwoLooksSaySo)
+{
+    const QUrl url = state()->targets.front()->settings.url;
+    const QByteArray start = u"Processes=2\nTo %1 %2="_s.arg(url.host()).arg(url.port()).toUtf8();
+    const QByteArray dropped = start + "124 \n";
+    EXPECT_TRUE(readWay(*state(), dropped, start + "0 \n").value(u"unsure").toBool());
+    EXPECT_EQ(readWay(*state(), dropped, dropped).value(u"blocked").toObject().size(), 1);
+    const QByteArray unknown = start + "1 bash: line 1: app1: Name or service not known\n";
+    EXPECT_EQ(readWay(*state(), unknown, unknown).value(u"blocked").toObject().size(), 0);
+}
+
 TEST_F(ProxyReading, ALowLimitCountsOnceItRefusesAnAllowedUploadAndExplainsNoOutage)
 {
     nginxSays("100M", "1m");

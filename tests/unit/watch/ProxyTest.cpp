@@ -49,7 +49,7 @@ protected:
     int freshOverHttp() const
     {
         return static_cast<int>(std::count_if(m_http.requests.begin(), m_http.requests.end(), [](const auto &request) {
-            return request->url.host() == ProxyHost && request->freshConnection;
+            return request->url.host() == ProxyHost && request->freshConnection && request->url.path() != u"/login";
         }));
     }
     int socketsAt(const QString &host) const

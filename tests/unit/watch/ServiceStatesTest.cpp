@@ -122,12 +122,29 @@ TEST_F(ServiceStates, AVerboseJournalMayBePaddedByATerminal)
     EXPECT_THAT(story(), ContainsRegex("^app1 cannot start: a setting is invalid"));
 }
 
+TEST_F(ServiceStates, AServerThatListensElsewhereIsNotDown)
+{
+    const QString line = uR"(LISTEN 0 4096 %1 *:* users:(("%2",pid=7,fd=3)))"_s + u'\n';
+    outputs["listener"] = u"Listeners: "_s;
+    outputs["sockets"] = line.arg(u"*:8074"_s, u"mattermost"_s) + line.arg(u"*:8067"_s, u"mattermost"_s);
+    EXPECT_THAT(story(), ContainsRegex("^app1 is down")) << "it is starting";
+    outputs["sockets"] += line.arg(u"[::]:8066"_s, u"mattermost"_s);
+    EXPECT_THAT(story(), ContainsRegex("^app1 listens on port 8066 instead of 8065\n.*#1 If port 8066 is intended"));
+    outputs["sockets"] = line.arg(u"127.0.0.9:8065"_s, u"mattermost"_s);
+    outputs["listener"] = u"Listeners: "_s + outputs["sockets"];
+    EXPECT_THAT(story(),
+                ContainsRegex("^app1 cannot be reached: .*another address\n.*only on 127.0.0.9.*ListenAddress"));
+    outputs.erase("sockets");
+    outputs["listener"] = u"Listeners: "_s + line.arg(u"127.0.0.9:8065"_s, u"rollcall"_s);
+    EXPECT_THAT(story(), AllOf(ContainsRegex("^app1 is down.*only on another address"), Not(ContainsRegex("move it"))));
+}
+
 TEST_F(ServiceStates, OnlyWaitingConnectionsProveAHang)
 {
     useUnit(u"frozen"_s);
     const QString listener = uR"(Listeners: LISTEN %1 50 *:8065 *:* users:(("mattermost",pid=7,fd=3)))"_s;
     outputs["listener"] = listener.arg(0);
-    EXPECT_THAT(story(NetFailure::Timeout), ContainsRegex("^app1 is down: the process hangs, or a firewall"));
+    EXPECT_THAT(story(NetFailure::Timeout), ContainsRegex("^app1 cannot be reached: the process hangs, or a firewall"));
     outputs["listener"] = listener.arg(2);
     outputs["files"] = u"31\nMax open files  256  256  files\n"_s;
     bench.answer(1, u"canary.file"_s, {});

@@ -82,7 +82,7 @@ TEST_F(TrustTest, ItIsSaidBesideWhatIsWorse)
     m_replies[hostOf(1)] = FakeHttp::failure(NetFailure::Refused);
     runRound(withToken());
     EXPECT_EQ(m_watch->state()->state, State::Critical);
-    EXPECT_THAT(verdict(), HasSubstr("app2 is down"));
+    EXPECT_THAT(verdict(), HasSubstr("app2 cannot be reached: connection refused"));
     EXPECT_THAT(verdict(), HasSubstr("nobody has agreed yet to send the variable TOKEN"));
 }
 

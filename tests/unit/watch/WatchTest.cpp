@@ -198,15 +198,15 @@ TEST_F(WatchTest, TheTokenIsReadOnceAndSentToEveryNode)
     make(file).start();
     m_clock.advance(2s);
     EXPECT_EQ(m_environment.reads, QStringList{u"TOKEN"_s});
-    int withToken = 0;
+    QSet<QString> withToken;
     for (const auto &request : m_http.requests) {
         if (request->url.path() == Status) {
             ASSERT_THAT(request->secretHeaders, SizeIs(1));
             EXPECT_EQ(request->secretHeaders[0].second.reveal(), QByteArray("Bearer abc"));
-            ++withToken;
+            withToken << request->url.authority();
         }
     }
-    EXPECT_EQ(withToken, 3);
+    EXPECT_EQ(withToken.size(), 3);
     EXPECT_THAT(m_watch->problems(), IsEmpty());
 }
 

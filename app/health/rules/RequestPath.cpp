@@ -1,0 +1,180 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/rules/RequestPath.h"
+
+#include "cluster/Roles.h"
+#include "health/activities/ActivityLedger.h"
+#include "health/catalogue/Sources.h"
+#include "health/rules/WayOfUsers.h"
+
+#include <QJsonArray>
+#include <set>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+namespace {
+
+class RequestPath
+{
+public:
+    RequestPath(const RuleInput &input, Findings &findings)
+        : m_input(input),
+          m_findings(findings),
+          m_proxy(input.target(input.file->proxyId())),
+          m_seen(m_proxy.facts->inspected[u"proxy"].toObject())
+    {}
+
+    void follow(const ActivityReadings *readings)
+    {
+        raiseOtherSite();
+        if (!stopsAtName() && !stopsAtDoor() && !stopsInProxy(readings))
+            findBlockedNodes();
+    }
+
+private:
+    Finding *find(Code code) const
+    {
+        const auto found = std::ranges::find_if(m_findings.proposed, [&](const ProposedFinding &each) {
+            return each.finding.code == code && each.finding.targets == std::vector{m_proxy.id};
+        });
+        return found == m_findings.proposed.end() ? nullptr : &found->finding;
+    }
+
+    /// The public address used to lead to the nodes, and now shows a default site or a maintenance page.
+    void raiseOtherSite()
+    {
+        const Outcome *last = m_proxy.isLive() ? lastResultOf(*m_proxy.facts) : nullptr;
+        const auto isOdd = [](const TargetInput &each) {
+            return servesUsers(*each.settings) && each.isLive() && !isUrlWell(*each.facts);
+        };
+        if (!last || last->answered() || last->isFromNode || last->status >= 500 ||
+            QList{401, 403, 429}.contains(last->status) || // those may be meant for us alone
+            (!m_proxy.facts->identity && !m_proxy.facts->health) || std::ranges::any_of(m_input.targets, isOdd))
+            return;
+        for (const Code code : {Code::AnswerUnexpected, Code::AnswerMalformed}) {
+            if (Finding *finding = find(code); finding && finding->severity == Severity::Warning) {
+                finding->severity = Severity::Critical;
+                finding->evidence.insert(u"otherSite", true);
+            }
+        }
+    }
+
+    bool stopsAtName()
+    {
+        const QString &now = m_proxy.facts->peerAddress, &before = m_proxy.facts->servedAt;
+        // A name may have an address of each family.
+        const bool hasMoved = !before.isEmpty() && now != before && now.contains(u':') == before.contains(u':');
+        bool isFound = false;
+        for (const Code code : {Code::ProxyUnreachable, Code::TlsName, Code::TlsUntrusted, Code::AnswerUnexpected,
+                                Code::AnswerMalformed}) {
+            Finding *finding = find(code);
+            const bool isUnknown = finding && finding->evidence.value(u"kind") == "dns"_L1;
+            if (!finding || (!isUnknown && !hasMoved))
+                continue;
+            isFound = true;
+            finding->evidence.insert(u"link", u"name"_s);
+            if (!isUnknown) {
+                finding->evidence.insert(u"leadsTo", now);
+                finding->evidence.insert(u"ledTo", before);
+            }
+        }
+        return isFound;
+    }
+
+    /// Only a look at the proxy's machine tells a stopped proxy from a closed way to it.
+    bool stopsAtDoor()
+    {
+        Finding *silent = find(Code::ProxyUnreachable);
+        const QJsonValue way = m_seen[u"way"];
+        if (!silent || !way[u"whileSilent"].toBool() || !way[u"listens"].isBool())
+            return silent != nullptr && !m_proxy.isLive() && m_proxy.facts->reachability.failure == NetFailure::Refused;
+        const bool runs = way[u"runs"].toBool(), listens = way[u"listens"].toBool();
+        if (!runs && listens) // another program, or one that the ssh user may not see
+            return false;
+        // A proxy that accepts connections may be waiting for a node.
+        if (listens && m_proxy.facts->reachability.failure != NetFailure::Refused &&
+            (isAcceptingInSilence(m_proxy.facts->reachability) || !way[u"blocked"].toObject().isEmpty()))
+            return false;
+        silent->evidence.insert(u"link", listens ? u"connection"_s : u"proxy"_s);
+        silent->evidence.insert(u"daemon", way[u"program"]);
+        silent->evidence.insert(u"runs", runs);
+        return true;
+    }
+
+    /// nginx names the upstream in each error that is a node's. Any other is its own, and matters once users are turned
+    /// away.
+    bool stopsInProxy(const ActivityReadings *readings)
+    {
+        const QString words = m_seen[u"lastError"].toString();
+        if (const Finding *known = find(Code::ProxyMisconfigured))
+            return known->evidence.contains(u"explains");
+        if (words.isEmpty() || words.contains(u"upstream") || m_seen[u"lastErrorRecurs"] == false)
+            return false;
+        const auto isOwn = [isLimit = words.startsWith(u"limiting")](int status) {
+            return isLimit ? status == 429 || status == 444 || status == 503 : status == 403;
+        };
+        // A permission that the nodes deny concerns one activity, and a rule of the proxy all that a client does.
+        std::set<const Activity *> refused;
+        double failed = 0, all = 0;
+        for (const WayReading &each : readings && readings->log ? readings->log->ways : std::vector<WayReading>()) {
+            all += each.seconds > 0 ? each.recent.count() : 0;
+            if (each.seconds > 0 && isOwn(each.status) && each.recent.failed() >= 2) {
+                refused.insert(each.way->activity);
+                failed += each.recent.failed();
+            }
+        }
+        const Finding *error = find(Code::ProxyError);
+        const Outcome *ours = lastResultOf(*m_proxy.facts);
+        const bool refusesUs =
+            error ? isOwn(error->evidence.value(u"status").toInt()) : ours && !ours->isFromNode && isOwn(ours->status);
+        if (!refusesUs && (refused.size() < 2 || failed < 8 || failed < all / 5))
+            return false;
+        addCause({{u"refusal"_s, words}, {u"link"_s, u"proxy"_s}},
+                 {Code::ProxyError, Code::ActivityFailing, Code::AnswerUnexpected, Code::AnswerRateLimited,
+                  Code::ProxyWebsocketRefused, Code::LogRepeatedError});
+        return true;
+    }
+
+    /// Those that the proxy uses, that answer this computer, and that its machine cannot connect to.
+    void findBlockedNodes()
+    {
+        const QJsonObject blocked = m_seen[u"way"][u"blocked"].toObject();
+        QJsonArray names;
+        for (const TargetInput &node : m_input.targets) {
+            if (node.isLive() && blocked.contains(node.settings->name) &&
+                m_seen[u"used"].toArray().contains(node.settings->name))
+                names << node.settings->name;
+        }
+        if (names.isEmpty())
+            return;
+        addCause({{u"blocked"_s, names}, {u"kind"_s, blocked[names.at(0).toString()]}, {u"link"_s, u"upstream"_s}},
+                 {Code::ProxyUnreachable, Code::ProxyError, Code::ProxyNodeNotReached, Code::ActivityFailing,
+                  Code::ActivitySlow, Code::AnswerSlow, Code::AnswerUnexpected, Code::ProxyWebsocketRefused,
+                  Code::LogRepeatedError});
+    }
+
+    void addCause(QJsonObject evidence, std::initializer_list<Code> effects)
+    {
+        QJsonArray explains;
+        for (const Code code : effects)
+            explains << codeName(code);
+        evidence.insert(u"explains", explains);
+        m_findings.add(Code::ProxyMisconfigured, {m_proxy.id}, evidence);
+    }
+
+    const RuleInput &m_input;
+    Findings &m_findings;
+    const TargetInput &m_proxy;
+    const QJsonObject m_seen;
+};
+
+} // namespace
+
+void followRequest(const RuleInput &input, const ActivityReadings *readings, Findings &findings)
+{
+    if (input.file->hasProxy())
+        RequestPath(input, findings).follow(readings);
+}
+
+} // namespace rollcall
