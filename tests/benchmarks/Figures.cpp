@@ -24,6 +24,7 @@ const std::vector<Subject> &subjects()
         {u"proof"_s, proofFigures},         {u"bundle"_s, bundleFigures, false},
         {u"redaction"_s, redactionFigures}, {u"logs"_s, logFigures, false},
         {u"metrics"_s, metricsFigures},     {u"access-log"_s, accessLogFigures},
+        {u"faults"_s, faultFigures, false}, {u"year"_s, yearFigures, false},
     };
     return all;
 }

@@ -54,6 +54,8 @@ std::vector<Figure> bundleFigures();
 std::vector<Figure> redactionFigures();
 std::vector<Figure> logFigures();
 std::vector<Figure> accessLogFigures();
+std::vector<Figure> faultFigures();
+std::vector<Figure> yearFigures();
 
 /// Processor time of this process so far, user and system, all threads.
 std::chrono::nanoseconds processorTime();

@@ -110,6 +110,7 @@ std::unique_ptr<HttpCall> UsedSite::start(std::shared_ptr<const HttpRequest> req
     if (isAlert)
         alerts << QJsonDocument::fromJson(request->body).object();
     m_reply = *answer;
+    m_fake.requests.clear();
     return m_fake.start(std::move(request), std::move(finished));
 }
 
