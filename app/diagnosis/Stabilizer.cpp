@@ -255,6 +255,10 @@ void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Find
         if (finding.evidence.contains(cause)) // it needs no second proof
             track.finding.evidence.insert(cause, finding.evidence.value(cause));
     }
+    for (const QLatin1StringView detail : {"mayServe"_L1, "listensOn"_L1, "usualPort"_L1}) {
+        if (finding.evidence.contains(u"hostCause"))
+            track.finding.evidence.insert(detail, finding.evidence.value(detail));
+    }
     if (finding.evidence.contains(u"log") && isFailedRequest(finding) && finding.evidence[u"shared"].toBool())
         track.finding.evidence.insert(u"shared", true);
     if (isSameFault(track.finding, finding)) {

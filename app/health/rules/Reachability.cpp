@@ -345,16 +345,18 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         TlsFault fault;
         QString detail;
         std::vector<TargetId> targets;
-        QStringList probes; ///< empty: nothing can be asked
+        QStringList probes;  ///< empty: nothing can be asked
+        bool isSure = false; ///< the url has answered since, or fails too
     };
     std::vector<Trouble> troubles;
     const auto note = [&troubles](const TlsFault &fault, const QString &detail, TargetId target,
-                                  const QString &probe = {}) {
+                                  const QString &probe = {}, bool isSure = true) {
         auto known = std::find_if(troubles.begin(), troubles.end(), [&](const Trouble &trouble) {
             return trouble.fault == fault && trouble.detail == detail && trouble.probes.isEmpty() == probe.isEmpty();
         });
         if (known == troubles.end())
             known = troubles.insert(known, {fault, detail, {}, {}});
+        known->isSure = known->isSure || isSure;
         if (!probe.isEmpty() && !known->probes.contains(probe))
             known->probes.append(probe);
         if (known->targets.empty() || known->targets.back() != target)
@@ -373,7 +375,7 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
             if (isOwnFault(outcome.tlsFault.reason))
                 note(outcome.tlsFault, outcome.detail, target.id);
             else if (isNeverSent(*target.facts, probe, outcome))
-                note({}, outcome.detail, target.id, probe);
+                note({}, outcome.detail, target.id, probe, reachability.lastAnswer >= outcome.at);
         }
     }
     for (const Trouble &trouble : troubles) {
@@ -382,6 +384,8 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         if (!trouble.probes.isEmpty())
             evidence.insert(u"probes"_s, QJsonArray::fromStringList(trouble.probes));
         findings.add(Code::SelfPath, trouble.targets, evidence);
+        if (!trouble.isSure)
+            findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
     }
 }
 

@@ -26,21 +26,23 @@ protected:
         return ClusterFile::load(path).value();
     }
     /// The exit status, and all that it prints.
-    std::string run(const QStringList &options) const
+    std::string run(const QStringList &options)
     {
-        VirtualCommand command(QStringList{u"maintenance"_s, path} + options);
+        VirtualCommand command(time, time.http, QStringList{u"maintenance"_s, path} + options);
         const int status = command.status();
+        time.clock.advance(std::chrono::seconds(1));
         return QByteArray(QByteArray::number(status) + ' ' + command.out + command.errors).toStdString();
     }
     /// For a watch that was started before any edit.
     bool isMuted()
     {
-        const QDateTime now = QDateTime::currentDateTimeUtc();
+        const QDateTime now = time.clock.utc();
         watch.visit(watched, {}, {}, now);
         return isMaintained(watch.silences.content.maintenance, {}, now.addSecs(1));
     }
 
     OwnHome home;
+    VirtualTime time;
     QTemporaryDir folder;
     QString path = folder.filePath(u"chat.json"_s);
     ClusterFile watched = edit("chat", "https://chat.example");
@@ -69,7 +71,7 @@ TEST_F(Maintenance, DoesNotPassToAnotherClusterAtTheSamePath)
 
 TEST_F(Maintenance, EndsAlthoughTheClockWasSetBack)
 {
-    const QDateTime later = QDateTime::currentDateTimeUtc().addSecs(120);
+    const QDateTime later = time.clock.utc().addSecs(120);
     watch.visit(watched,
                 {{{u"now-1"_s, u"ours"_s, {}, later, later.addSecs(60)},
                   {u"2"_s, u"planned"_s, {}, later.addDays(1), later.addDays(2)}}},

@@ -249,7 +249,7 @@ TEST(OtherRoutes, OnlyServerErrorsThatLastOnOneRouteAreAFault)
         EXPECT_EQ(round(2, 500), "") << "a stranger";
     for (int i = 0; i < 4; ++i)
         round(1, 500);
-    EXPECT_EQ(round(1, 500), "other");
+    EXPECT_EQ(round(1, 500), "other-requests");
     EXPECT_EQ(round(1, 200), "");
 }
 

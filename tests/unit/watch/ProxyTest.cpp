@@ -60,7 +60,7 @@ protected:
 
     void passOn(const HttpRequest &request, FakeHttp::Reply &answer) override
     {
-        if (request.url.host() != ProxyHost)
+        if (request.url.host() != ProxyHost || request.url.path() == u"/login")
             return;
         const int node = m_backends[m_next++ % m_backends.size()];
         if (node == m_limitsProxy)
@@ -221,7 +221,8 @@ TEST_F(WatchProxyTest, AWatchAsksAFewInEachIntervalAndFollowsAChange)
     const int begun = freshOverHttp();
     EXPECT_GE(begun, 21);
     m_clock.advance(4min);
-    EXPECT_THAT(freshOverHttp() - begun, testing::AllOf(testing::Ge(16 * 3), testing::Le(17 * 5)));
+    // Three to five in each interval, and the burst that is due once in five minutes.
+    EXPECT_THAT(freshOverHttp() - begun, testing::AllOf(testing::Ge(16 * 3), testing::Le(17 * 5 + 20)));
     EXPECT_EQ(m_watch->state()->state, State::Ok);
 
     m_backends = {0, 2};
