@@ -386,10 +386,6 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
         return true;
     if (const std::optional<bool> byService = lostServiceExplains(m_file, cause, effect))
         return *byService && beganInTime(m_file, effect, cause);
-    // The thorough health check also writes to the database, so reads that pass do not single out the file store.
-    if (cause.code == Code::DatabaseBlocked && effect.code == Code::ComponentFailed &&
-        effect.evidence.contains(u"timeoutMs"))
-        return beganInTime(m_file, effect, cause);
     // Requests that wait for a lock take all threads, so that none is left for the health check.
     if (cause.code == Code::DatabaseBlocked && effect.evidence.contains(u"seemsBusy"))
         return (effect.evidence[u"seemsBusy"].toBool() || cause.severity == Severity::Critical) &&

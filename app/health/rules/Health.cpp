@@ -218,12 +218,29 @@ std::vector<TargetId> nodesWaitingFor(HangingCheck::Part part, const std::vector
 
 static void ruleHangingComponent(const RuleInput &input, Findings &findings)
 {
+    using Part = HangingCheck::Part;
+    // The check also writes to the database. While commits wait, reads that pass do not single out the file store.
+    bool doCommitsWait = false;
+    TimePoint unlockedAt = TimePoint::min();
+    for (const TargetInput &target : input.targets) {
+        const DatabaseTrail &trail = target.facts->databaseTrail;
+        doCommitsWait |=
+            std::ranges::count(trail.blockages, Blockage::Holder::SynchronousReplica, &Blockage::holder) > 0;
+        unlockedAt = std::max(unlockedAt, trail.unlockedAt);
+    }
     std::vector<HangingCheck> checks;
     for (const TargetInput &target : input.targets) {
-        if (const auto check = hangingCheckOf(target))
+        std::optional<HangingCheck> check = hangingCheckOf(target);
+        if (check && doCommitsWait)
+            check->part = Part::Database;
+        const bool isFromBefore = check && check->part != Part::Database &&
+                                  std::ranges::any_of(target.facts->outcomes, [&](const auto &each) {
+                                      return target.facts->specs.at(each.first)->isThorough &&
+                                             each.second.at - each.second.latency < unlockedAt;
+                                  });
+        if (check && !isFromBefore)
             checks.push_back(*check);
     }
-    using Part = HangingCheck::Part;
     bool isNamed = false;
     for (const auto &[part, name] : {std::pair{Part::Database, u"database"_s},
                                      {Part::Filestore, u"filestore"_s},

@@ -74,7 +74,7 @@ QStringList simulatedActivities(const ClusterFile &file)
 {
     QStringList ids;
     for (const Activity &each : allActivities()) {
-        if (each.product == file.product)
+        if (each.product == file.product && !each.row.contains(u"onlyRuns"))
             ids << each.id;
     }
     return ids;

@@ -11,8 +11,7 @@ Observation readPage(const Answer &answer)
 {
     Observation observation = common::begin(answer);
     const HttpResult *http = answer.http();
-    if (!http || !http->answered() ||
-        (http->status == 429 && common::readRateLimitOrRedirect(*http, observation.outcome)))
+    if (!http || !http->answered())
         return observation;
     // A server that is set to run without the web app answers with Go's plain 404. A redirect or a refusal may come
     // from a sign-on in front, and the ping tells of a proxy that reaches no node.

@@ -101,7 +101,8 @@ bool couldBeCounted(const Activity &activity, const Availability &availability)
     const auto isOfItsProduct = [&activity](const Availability::Row &each) {
         return each.activity && each.activity->product == activity.product;
     };
-    return availability.good.contains(UptimeSpan::Basis::Users) && !activity.row[u"ways"][0][u"unproven"].toBool() &&
+    return !activity.row.contains(u"check") && !activity.row.contains(u"onlyRuns") &&
+           availability.good.contains(UptimeSpan::Basis::Users) && !activity.row[u"ways"][0][u"unproven"].toBool() &&
            (availability.rows.size() == 1 || std::ranges::any_of(availability.rows, isOfItsProduct));
 }
 

@@ -41,7 +41,11 @@ QString harmedActivities(const UptimeSpan &span, bool isOver)
     }
     if (const Activity *one = activityNamed(span.failing.value(0));
         one && span.level == UptimeSpan::Level::Outage &&
-        failing.size() >= std::ranges::count(allActivities(), one->product, &Activity::product))
+        std::ranges::all_of(allActivities(), [&](const Activity &each) {
+            // Older histories know neither the web app nor the other requests.
+            return each.product != one->product || span.failing.contains(each.id) || each.row.contains(u"check") ||
+                   each.row.contains(u"onlyRuns");
+        }))
         return isOver ? u"The service was not available."_s : u"The service is not available."_s;
     QString text;
     if (!failing.isEmpty())

@@ -193,7 +193,8 @@ TEST_F(ProxyInspection, AProxyThatRunsIsNotCalledDown)
     EXPECT_THAT(m_said, HasSubstr("can connect to node1, node2 and node3"));
     m_file.insert(u"publicUrl", u"http://127.0.0.1:%1"_s.arg(freePort()));
     expectProblem("nginx runs, but does not listen on its port", "correct its listen line");
-    expectProblem("The public address does not answer: connection refused", "whether it runs", {});
+    m_file.remove(u"ssh");
+    expectProblem("The public address does not answer: connection refused", "whether it runs");
 }
 
 TEST_F(ProxyInspection, NamesTheFaultsOfHaProxy)

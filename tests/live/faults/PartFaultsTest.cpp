@@ -114,7 +114,9 @@ TEST(PartFaults, AHealthyWatchFindsThePartsAndCallsNoneGoodWithoutEvidence)
         const auto found = std::ranges::find(parts, kind, &PartState::kind);
         return found == parts.end() ? QString() : stateName(found->state);
     };
-    ASSERT_TRUE(watched.runUntil(2min, [&] { return stateOf(u"push"_s) == u"ok" && !stateOf(u"mail"_s).isEmpty(); }));
+    ASSERT_TRUE(watched.runUntil(2min, [&] {
+        return stateOf(u"push"_s) == u"ok" && !stateOf(u"mail"_s).isEmpty() && !stateOf(u"directory"_s).isEmpty();
+    }));
     EXPECT_EQ(stateOf(u"mail"_s), u"unknown"_s);
     EXPECT_EQ(stateOf(u"cache"_s), u"unknown"_s);
     QMap<QString, std::string> facts;

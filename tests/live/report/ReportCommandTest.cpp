@@ -40,7 +40,7 @@ TEST_F(ReportCommand, WritesTheLatestIncidentOrAListedOne)
     const QJsonDocument list = QJsonDocument::fromJson(run({recording, u"--list"_s, u"--json"_s}, 0));
     const QJsonDocument latest = QJsonDocument::fromJson(run({recording, u"-o"_s, output, u"--json"_s}, 0));
     EXPECT_TRUE(latest[u"incident"] == list[u"incidents"][0]);
-    EXPECT_THAT(written(), HasSubstr("<h1>app3 was down"));
+    EXPECT_THAT(written(), HasSubstr("<h1>No answer from app3"));
     run({recording, u"-o"_s, output, u"--incident"_s, QString::number(list[u"incidents"][1][u"id"].toInt())}, 0);
     EXPECT_THAT(written(), HasSubstr("<h1>app2 was down"));
 }
