@@ -73,7 +73,8 @@ void Incident::condenseHarms(qint64 before)
         }
     }
     std::vector<Harm> condensed;
-    for (const auto &[key, sum] : sums)
+    condensed.reserve(sums.size());
+    for (const auto &[kind, sum] : sums)
         condensed.push_back({sum, subject, 0, false, sum.level == Level::Unclear});
     std::ranges::sort(condensed, {}, [](const Harm &each) { return each.span.from; });
     qint64 end = 0;

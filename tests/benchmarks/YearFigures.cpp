@@ -87,7 +87,7 @@ std::vector<Figure> faultFigures()
     std::vector<double> means; // of each round through the kinds of fault
     for (int i = 0; i < 1000; ++i) {
         stageFault(site, i);
-        means.resize(std::size_t(i / KindsOfFault + 1));
+        means.resize(std::size_t(i / KindsOfFault) + 1);
         means.back() += privateMegabytes() / KindsOfFault;
     }
     const double early = means[100 / KindsOfFault - 1];

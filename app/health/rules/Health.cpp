@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
+#include "health/state/Blockages.h"
 
 #include "cluster/ProductProfile.h"
 #include "cluster/RuleSettings.h"
@@ -220,18 +221,17 @@ static void ruleHangingComponent(const RuleInput &input, Findings &findings)
 {
     using Part = HangingCheck::Part;
     // The check also writes to the database. While commits wait, reads that pass do not single out the file store.
-    bool doCommitsWait = false;
+    bool areWaiting = false;
     TimePoint unlockedAt = TimePoint::min();
     for (const TargetInput &target : input.targets) {
         const DatabaseTrail &trail = target.facts->databaseTrail;
-        doCommitsWait |=
-            std::ranges::count(trail.blockages, Blockage::Holder::SynchronousReplica, &Blockage::holder) > 0;
+        areWaiting = areWaiting || doCommitsWait(trail);
         unlockedAt = std::max(unlockedAt, trail.unlockedAt);
     }
     std::vector<HangingCheck> checks;
     for (const TargetInput &target : input.targets) {
         std::optional<HangingCheck> check = hangingCheckOf(target);
-        if (check && doCommitsWait)
+        if (check && areWaiting)
             check->part = Part::Database;
         const bool isFromBefore = check && check->part != Part::Database &&
                                   std::ranges::any_of(target.facts->outcomes, [&](const auto &each) {

@@ -64,11 +64,18 @@ void extendBlockages(DatabaseTrail &trail, const DatabaseFact &next, TimePoint a
         }
     }
     std::ranges::stable_sort(blockages, std::greater(), &Blockage::seconds);
-    const bool wasLocked = hasLastingLock(trail);
+    const bool wasLocked = hasLastingLock(trail), didCommitsWait = doCommitsWait(trail);
     trail.blockages = std::move(blockages);
     trail.blockagesAt = at;
-    if (wasLocked && !hasLastingLock(trail))
+    if ((wasLocked && !hasLastingLock(trail)) || (didCommitsWait && !doCommitsWait(trail)))
         trail.unlockedAt = at;
+}
+
+bool doCommitsWait(const DatabaseTrail &trail)
+{
+    return std::ranges::any_of(trail.blockages, [](const Blockage &each) {
+        return each.holder == Blockage::Holder::SynchronousReplica && isLasting(each);
+    });
 }
 
 bool isLasting(const Blockage &blockage)

@@ -11,6 +11,8 @@ namespace rollcall {
 void extendBlockages(DatabaseTrail &trail, const DatabaseFact &next, TimePoint at);
 
 bool isLasting(const Blockage &blockage);
+/// Whether they have lastingly waited for a synchronous replica.
+bool doCommitsWait(const DatabaseTrail &trail);
 /// Whether statements pile up or have given up.
 bool isHarmful(const Blockage &blockage);
 bool hasLastingLock(const DatabaseTrail &trail);

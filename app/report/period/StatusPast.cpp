@@ -72,6 +72,7 @@ Result<void> StatusPast::complete(StatusPage &page, const QString &folder)
             m_incidents.push_back(std::move(own));
     }
     std::vector<UptimeSpan> recent;
+    recent.reserve(m_spans.size());
     for (const auto &[start, span] : m_spans)
         recent.push_back(span);
     const bool isStored = !folder.isEmpty() && QFileInfo::exists(storedhistory::incidentsIn(folder));
