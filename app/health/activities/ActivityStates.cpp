@@ -170,9 +170,10 @@ ActivityState unjudged(const ClusterState &state, const Activity &type, const Pr
 {
     ActivityState activity;
     activity.type = &type;
-    const bool isCounted = sight.isCounted || isSeenInAccessLog(state, type);
+    const bool hasCheck = type.row.contains(u"check"); // no counter has its requests
+    const bool isCounted = (sight.isCounted && !hasCheck) || isSeenInAccessLog(state, type);
     activity.lack = type.row[u"ways"][0][u"unproven"].toBool() ? ActivityLack::Proof
-                    : isCounted                                ? ActivityLack::Attempts
+                    : isCounted || hasCheck                    ? ActivityLack::Attempts
                                                                : ActivityLack::Metrics;
     if (type.hasConnections) {
         activity.connections = sight.connections;
