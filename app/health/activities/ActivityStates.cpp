@@ -140,8 +140,10 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
     for (std::size_t i = 0; !check.isEmpty() && i < state.targets.size(); ++i) {
         const TargetFacts &facts = state.targets[i]->facts;
         const auto seen = facts.expectations.find(check);
-        if (seen == facts.expectations.end() || !seen->second.isCurrent || !facts.reachability.isLive())
+        if (seen == facts.expectations.end() || !seen->second.isCurrent || !facts.reachability.isLive()) {
+            hasFailed |= state.targets[i]->settings.isProxy; // users come through it
             continue;
+        }
         const bool holds = seen->second.value.level == ExpectationFact::Level::Holds;
         (holds ? hasPassed : hasFailed) = true;
         workedAt = std::max(workedAt, holds ? std::optional(seen->second.at) : std::nullopt);

@@ -63,8 +63,10 @@ private:
     bool stopsAtName()
     {
         const QString &now = m_proxy.facts->peerAddress, &before = m_proxy.facts->servedAt;
-        // A name may have an address of each family.
-        const bool hasMoved = !before.isEmpty() && now != before && now.contains(u':') == before.contains(u':');
+        // A name may have an address of each family, and one that accepts connections may be as good as the last.
+        const bool hasMoved = !before.isEmpty() && before != u"*" && now != before &&
+                              now.contains(u':') == before.contains(u':') &&
+                              !isAcceptingInSilence(m_proxy.facts->reachability);
         bool isFound = false;
         for (const Code code : {Code::ProxyUnreachable, Code::TlsName, Code::TlsUntrusted, Code::AnswerUnexpected,
                                 Code::AnswerMalformed}) {
@@ -87,14 +89,18 @@ private:
     {
         Finding *silent = find(Code::ProxyUnreachable);
         const QJsonValue way = m_seen[u"way"];
-        if (!silent || !way[u"whileSilent"].toBool() || !way[u"listens"].isBool())
-            return silent != nullptr && !m_proxy.isLive() && m_proxy.facts->reachability.failure == NetFailure::Refused;
+        const Reachability &reach = m_proxy.facts->reachability;
+        const bool isRefused = reach.failure == NetFailure::Refused;
+        // nginx is only assumed, unless the cluster file names it or its configuration was read.
+        const bool isKnown =
+            !m_input.file->proxy.kind.isEmpty() || m_seen[u"read"].toArray().contains(u"configuration"_s);
+        if (!silent || !isKnown || !way[u"whileSilent"].toBool() || !way[u"listens"].isBool())
+            return silent && isRefused;
         const bool runs = way[u"runs"].toBool(), listens = way[u"listens"].toBool();
         if (!runs && listens) // another program, or one that the ssh user may not see
             return false;
-        // A proxy that accepts connections may be waiting for a node.
-        if (listens && m_proxy.facts->reachability.failure != NetFailure::Refused &&
-            (isAcceptingInSilence(m_proxy.facts->reachability) || !way[u"blocked"].toObject().isEmpty()))
+        // It may be waiting for a node, or stand behind a balancer that has the public port.
+        if (runs && !isRefused && (!listens || isAcceptingInSilence(reach) || !way[u"blocked"].toObject().isEmpty()))
             return false;
         silent->evidence.insert(u"link", listens ? u"connection"_s : u"proxy"_s);
         silent->evidence.insert(u"daemon", way[u"program"]);
@@ -136,14 +142,14 @@ private:
         return true;
     }
 
-    /// Those that the proxy uses, that answer this computer, and that its machine cannot connect to.
+    /// Those that the proxy asks at their `url`, that answer this computer, and that its machine cannot connect to.
     void findBlockedNodes()
     {
         const QJsonObject blocked = m_seen[u"way"][u"blocked"].toObject();
         QJsonArray names;
         for (const TargetInput &node : m_input.targets) {
             if (node.isLive() && blocked.contains(node.settings->name) &&
-                m_seen[u"used"].toArray().contains(node.settings->name))
+                m_seen[u"atUrl"].toArray().contains(node.settings->name))
                 names << node.settings->name;
         }
         if (names.isEmpty())

@@ -224,7 +224,10 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         result.isNewAddress = true;
     }
     if (observation.spec->isPrimary && outcome.answered())
-        facts.servedAt = facts.peerAddress;
+        facts.servedAt =
+            facts.servedAt.isEmpty() || facts.servedAt == facts.peerAddress ? facts.peerAddress : u"*"_s; // several
+    if (settings.isProxy && probe == u"page" && outcome.status == 200)
+        facts.parts[probe].workedAt = outcome.at;
     if (observation.certificate && (!facts.certificate || *facts.certificate != *observation.certificate)) {
         facts.certificate = observation.certificate;
         result.isRelevant = true;

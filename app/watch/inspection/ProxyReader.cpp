@@ -133,7 +133,8 @@ private:
 
     void judgeServers()
     {
-        QJsonArray used, unused;
+        QJsonArray atUrl, unused;
+        std::size_t used = 0;
         for (const TargetStatePtr &node : std::span(m_state.targets).first(m_state.file->nodes.size())) {
             if (!countsForUsers(*m_state.file, node->id))
                 continue;
@@ -141,13 +142,18 @@ private:
             if (own == m_servers.end())
                 judgePort(*node);
             else if (own->status.isEmpty())
-                used << node->settings.name;
+                ++used;
             else
                 unused << u"%1 (%2)"_s.arg(node->settings.name, Wording::plain(own->status, 30));
+            // The proxy may reach its nodes over another network than this computer does.
+            const QUrl &url = node->settings.url;
+            if (own != m_servers.end() && own->status.isEmpty() && own->address.host == url.host() &&
+                own->address.port == url.port(url.scheme() == u"https" ? 443 : 80))
+                atUrl << node->settings.name;
         }
         m_result.insert(u"unused", unused);
-        m_result.insert(u"used", used);
-        m_result.insert(u"usesAll", std::cmp_equal(used.size(), servingNodeCount(*m_state.file)));
+        m_result.insert(u"atUrl", atUrl);
+        m_result.insert(u"usesAll", used == servingNodeCount(*m_state.file));
     }
 
     /// Another port may be meant: if the product has several, or if all nodes have one and it works.

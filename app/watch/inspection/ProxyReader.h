@@ -7,7 +7,7 @@
 namespace rollcall {
 
 /// What the outputs of the proxy's commands, by their names, and its errors say: which were `read`, the `faults` by the
-/// proxy's rules, the nodes that it has `used` or leaves `unused`, whether it `usesAll`, its `lastError`, and if that
+/// proxy's rules, the nodes that it asks `atUrl` or leaves `unused`, whether it `usesAll`, its `lastError`, and if that
 /// recurs. The file must have a proxy.
 QJsonObject readProxy(const ClusterState &state, const QMap<QString, QByteArray> &outputs,
                       const std::optional<ProxyErrors> &errors, qint64 now);

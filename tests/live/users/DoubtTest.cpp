@@ -32,10 +32,12 @@ TEST(Doubt, AQuietClusterWithoutADatabaseLoginNamesALock)
     runUntilFailures(site, 3);
     site.run(1min);
     EXPECT_THAT(openHeadline(site), testing::ContainsRegex("Users cannot (post|read).*queries time out"));
-    const QByteArray told = QJsonDocument(site.check()[u"problems"].toArray()).toJson();
-    EXPECT_THAT(told.toStdString(), testing::AllOf(HasSubstr("pg_blocking_pids"), HasSubstr("database.login")));
     site.run(5min);
     EXPECT_THAT(site.transcript(), testing::Not(HasSubstr("RESOLVED")));
+    std::string told;
+    for (const Incident &each : site.storedIncidents())
+        told += QJsonDocument(each.problem).toJson().toStdString();
+    EXPECT_THAT(told, testing::AllOf(HasSubstr("pg_blocking_pids"), HasSubstr("database.login")));
 }
 
 TEST(Doubt, OneFailureRunsTheCanary)

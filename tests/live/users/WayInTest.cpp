@@ -74,6 +74,19 @@ TEST(WayIn, AServerWithoutItsWebAppOrBehindASignOnIsNoFault)
     }
 }
 
+TEST(WayIn, APageThatOnlyTheProxyLacksIsAFaultIfItLoadedBefore)
+{
+    UsedSite site(UsedSite::Quiet);
+    site.intercept = [&site](const HttpRequest &request) {
+        return site.isToProxy(request) && request.url.path() == u"/login"
+                   ? FakeHttp::answer(404, "<html>Not Found</html>", "Content-Type: text/html\r\n")
+                   : UsedSite::Answer();
+    };
+    site.run(100s);
+    EXPECT_THAT(headlinesOf(site), HasSubstr("the login page gives HTTP 404 on the proxy"));
+    EXPECT_EQ(site.check()[u"state"].toString(), u"ok"_s) << "it may be hidden on purpose";
+}
+
 TEST(WayIn, ARejectedCertificateIsAnOutageOnlyIfUsersStop)
 {
     for (const bool doUsersStop : {true, false}) {

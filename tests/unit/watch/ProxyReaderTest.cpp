@@ -68,7 +68,8 @@ TEST_F(ProxyReading, TheProxyIsDownOnlyIfItsMachineShowsThat)
     const auto headline = [this](const QByteArray &output, bool isFresh = true) {
         QJsonObject way = readWay(*state(), output, {});
         way.insert(u"whileSilent", isFresh);
-        bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, {{u"way"_s, way}}}});
+        bench.answer(0, u"inspection"_s,
+                     {InspectionFact{u"proxy"_s, {{u"way"_s, way}, {u"read"_s, QJsonArray{u"configuration"_s}}}}});
         causeOfOutage(NetFailure::Refused);
         return headlineOf(*bench.state(), Wording()).toStdString();
     };
