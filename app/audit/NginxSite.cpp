@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/NginxSite.h"
 
+#include "base/Url.h"
 #include "health/state/ClusterState.h"
 
 #include <QUrl>
@@ -265,7 +266,7 @@ void followNamed(Chain &chain, const NginxDirective &server)
 bool isServerOf(const NginxServer &server, const TargetState &node)
 {
     const QUrl &url = node.settings.url;
-    const int port = url.port(url.scheme() == "https"_L1 ? 443 : 80);
+    const int port = httpPortOf(url);
     const QString place = server.host + u':' + QString::number(server.port);
     if (!node.settings.connectTo.isEmpty() && node.settings.connectTo.compare(place, Qt::CaseInsensitive) == 0)
         return true;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/TypedText.h"
+#include "base/Url.h"
 #include "cluster/ClusterReading.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"
@@ -38,8 +39,7 @@ constexpr int MostHeaders = 100;
 
 QString originOf(const QUrl &url)
 {
-    return url.scheme() + u"://"_s + url.host() + u':' +
-           QString::number(url.port(url.scheme() == "https"_L1 ? 443 : 80));
+    return url.scheme() + u"://"_s + url.host() + u':' + QString::number(httpPortOf(url));
 }
 
 /// Looks up targets by the names and URLs that probes use. The first of several matches wins.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/NodeAddress.h"
 
+#include "base/Url.h"
 #include "cluster/ClusterFile.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
@@ -23,7 +24,7 @@ QString hostAndPort(const QUrl &url)
     bool isIpv4 = false;
     if (const quint32 address = QHostAddress(host).toIPv4Address(&isIpv4); isIpv4) // also of ::ffff:10.0.0.1
         host = QHostAddress(address).toString();
-    return host + u' ' + QString::number(url.port(url.scheme() == "https"_L1 ? 443 : 80));
+    return host + u' ' + QString::number(httpPortOf(url));
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "host/HostCommand.h"
 
 #include "base/ShellQuoting.h"
+#include "base/Url.h"
 #include "cluster/BuiltInData.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
@@ -214,11 +215,6 @@ std::vector<HostCommand> proxyInspection(const HostMachine &machine)
     return list.take();
 }
 
-int portOfUrl(const QUrl &url)
-{
-    return url.port(url.scheme() == "https"_L1 ? 443 : 80);
-}
-
 } // namespace
 
 HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost)
@@ -228,7 +224,7 @@ HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost)
                         .jumpHost = jumpHost,
                         .product = settings.product,
                         .install = settings.install,
-                        .ports = {portOfUrl(settings.url)},
+                        .ports = {httpPortOf(settings.url)},
                         .dataFolder = settings.install.path + u"/data"_s,
                         .address = settings.url.host()};
     if (settings.gossip || profileOf(settings.product).hasGossip)
@@ -398,13 +394,13 @@ HostMachine proxyMachineOf(const ClusterFile &file)
                         .login = isPlain && !proxy.collected.empty() ? file.ssh.proxy : QString(),
                         .jumpHost = file.jumpHost,
                         .install = install,
-                        .ports = {portOfUrl(file.publicUrl)},
+                        .ports = {httpPortOf(file.publicUrl)},
                         .isProxy = true};
     constexpr std::size_t MostUpstreams = 16;
     for (int i = 0; !machine.login.isEmpty() && i < std::ssize(file.nodes); ++i) {
         if (const TargetSettings node = file.settings(TargetId{i});
             servesUsers(node) && machine.upstreams.size() < MostUpstreams)
-            machine.upstreams.emplace_back(node.url.host(), portOfUrl(node.url));
+            machine.upstreams.emplace_back(node.url.host(), httpPortOf(node.url));
     }
     return machine;
 }

@@ -4,6 +4,7 @@
 
 #include "base/JsonPath.h"
 #include "base/JsonReading.h"
+#include "base/Url.h"
 #include "cluster/NodeAddress.h"
 #include "products/Common.h"
 #include "products/PrometheusText.h"
@@ -209,7 +210,7 @@ ProbeSpecPtr makeProbe(const GenericProbe &probe, const probes::Target &target, 
         at.settings.connectTo.clear();
     }
     const QUrl &base = at.settings.url;
-    const int port = probe.port.value_or(base.port(base.scheme() == "https"_L1 ? 443 : 80));
+    const int port = probe.port.value_or(httpPortOf(base));
     std::shared_ptr<ProbeSpec> spec;
     if (probe.kind == GenericProbe::Kind::Tcp) {
         spec = at.connect({}, 0, probe.port.value_or(base.port(0)), 0);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/ChannelAgreements.h"
+#include "base/Url.h"
 #include "cluster/ExtraSettings.h"
 #include "trust/TrustPlan.h"
 
@@ -37,7 +38,7 @@ std::vector<Agreement> agreementsOfChannel(const AlertChannel &channel, const QS
         const QUrl server = serverOfChannel(channel);
         to.scheme = server.scheme();
         to.host = server.host(QUrl::FullyEncoded);
-        to.port = server.port(server.scheme() == "https"_L1 ? 443 : 80);
+        to.port = httpPortOf(server);
     }
     if (!channel.isMail())
         to.httpProxy = httpProxy;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/WatchBundleSource.h"
 
+#include "base/Url.h"
 #include "cluster/ExtraSettings.h"
 #include "net/BodyStream.h"
 #include "probe/HttpSequence.h"
@@ -18,7 +19,7 @@ namespace {
 QString originOf(const ProbeSpec &spec)
 {
     const QUrl &url = spec.http().url;
-    return url.host() % u':' % QString::number(url.port(url.scheme() == "https"_L1 ? 443 : 80));
+    return url.host() % u':' % QString::number(httpPortOf(url));
 }
 
 /// The watch reads no secret that it does not send, but a log may contain one. Variables named `ROLLCALL_…` were set

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
 #include "audit/KernelValues.h"
+#include "base/Url.h"
 
 #include <algorithm>
 
@@ -140,7 +141,7 @@ public:
         for (const TargetState *node : input.nodes()) {
             const HostFacts *host = input.host(*node);
             const TargetSettings &settings = node->settings;
-            std::vector<int> ports{settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)};
+            std::vector<int> ports{httpPortOf(settings.url)};
             if (settings.metrics)
                 ports.push_back(settings.metrics->port);
             if (settings.gossip)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/RequestCollector.h"
 
+#include "base/Url.h"
 #include "bundle/collect/PacketAnswer.h"
 #include "bundle/collect/SharedLog.h"
 #include "bundle/collect/SizeShares.h"
@@ -351,7 +352,7 @@ bool RequestCollector::isSwitchedOff(const CollectOffer &offer, const HttpResult
 {
     const TargetState &target = m_source.state()->target(offer.target);
     const QUrl &url = target.settings.url;
-    const int port = url.port(url.scheme() == "https"_L1 ? 443 : 80);
+    const int port = httpPortOf(url);
     return result.failure == NetFailure::Refused && offer.origin.section(u':', -1).toInt() != port &&
            target.facts.reachability.isLive();
 }

@@ -3,6 +3,7 @@
 #include "guide/procedure/PlanValues.h"
 
 #include "base/ShellQuoting.h"
+#include "base/Url.h"
 #include "cluster/ClusterKeys.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
@@ -33,7 +34,7 @@ std::pair<QString, int> placeOf(const TargetSettings &settings)
     const qsizetype colon = settings.connectTo.lastIndexOf(u':');
     if (colon > 0)
         return {withoutBrackets(settings.connectTo.first(colon)), settings.connectTo.sliced(colon + 1).toInt()};
-    return {withoutBrackets(settings.url.host()), settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)};
+    return {withoutBrackets(settings.url.host()), httpPortOf(settings.url)};
 }
 
 /// The ports to which a proxy may send the node's users. `known` is the one in its address.

@@ -3,6 +3,7 @@
 #include "guide/rollout/OngoingWork.h"
 
 #include "base/JsonReading.h"
+#include "base/Url.h"
 #include "cluster/RuleSettings.h"
 #include "health/state/PlannedWorkJson.h"
 #include "platform/NamedFile.h"
@@ -33,7 +34,7 @@ const QString Suffix = u".work.json"_s;
 QString placeOf(const ClusterFile &file, std::size_t node)
 {
     const TargetSettings settings = file.settings(TargetId{static_cast<int>(node)});
-    const int port = settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80);
+    const int port = httpPortOf(settings.url);
     return u"%1://%2:%3 %4"_s.arg(settings.url.scheme(), settings.url.host().toLower(), QString::number(port),
                                   settings.connectTo.toLower());
 }

@@ -3,6 +3,7 @@
 #include "health/catalogue/AdviceContext.h"
 
 #include "base/ShellQuoting.h"
+#include "base/Url.h"
 #include "cluster/ContainerCommands.h"
 #include "cluster/NodeAddress.h"
 #include "cluster/Operations.h"
@@ -43,7 +44,7 @@ int portOf(const TargetSettings &settings)
     const qsizetype colon = settings.connectTo.lastIndexOf(u':');
     if (colon > 0)
         return settings.connectTo.sliced(colon + 1).toInt();
-    return settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80);
+    return httpPortOf(settings.url);
 }
 
 /// Adds the brackets that an IPv6 address needs in a URL.
@@ -55,7 +56,7 @@ QString inUrl(const QString &host)
 /// Without a path: `http://10.0.0.1:8065`.
 QString urlOf(const TargetSettings &settings)
 {
-    const int port = settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80);
+    const int port = httpPortOf(settings.url);
     return settings.url.scheme() + u"://"_s + inUrl(settings.url.host()) + u':' + QString::number(port);
 }
 
@@ -223,7 +224,7 @@ QString AdviceContext::ofProbe(QStringView name) const
     if (asked && !asked->path.isEmpty())
         url.setPath(asked->path, QUrl::TolerantMode);
     return name == u"probeUrl" ? url.toString(QUrl::RemoveUserInfo | QUrl::FullyEncoded)
-                               : QString::number(url.port(url.scheme() == "https"_L1 ? 443 : 80));
+                               : QString::number(httpPortOf(url));
 }
 
 QString AdviceContext::ofNode(QStringView name) const

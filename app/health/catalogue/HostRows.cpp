@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/HostRows.h"
 
+#include "base/Url.h"
 #include "cluster/BuiltInData.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
@@ -55,9 +56,8 @@ QString otherPortOf(const TargetSettings &node, const QJsonArray &ports)
         if (!known.contains(port.toInt()))
             others << port.toInt();
     }
-    return others.size() == 1 && *others.cbegin() != node.url.port(node.url.scheme() == u"https" ? 443 : 80)
-               ? QString::number(*others.cbegin())
-               : QString();
+    return others.size() == 1 && *others.cbegin() != httpPortOf(node.url) ? QString::number(*others.cbegin())
+                                                                          : QString();
 }
 
 } // namespace
@@ -126,12 +126,12 @@ QJsonObject serviceStateRow(const TargetSettings &node, const QJsonObject &value
     return firstFittingRow(statesByManager().value(Operations::ofService(node.install).name), values);
 }
 
-QByteArray serviceStateMeaning(const QString &id)
+QByteArray serviceStateMeaning(const QString &id, bool isPast)
 {
     for (const QJsonArray &rows : statesByManager()) {
         for (const QJsonValue row : rows) {
             if (row[u"id"] == id)
-                return row[u"meaning"].toString().toUtf8();
+                return row[isPast ? "past"_L1 : "meaning"_L1].toString().toUtf8();
         }
     }
     return {};

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/ProxyDistribution.h"
+#include "base/Url.h"
 #include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 
@@ -454,7 +455,7 @@ void ProxyDistribution::buildIndex() const
             continue;
         const TargetSettings &node = m_settings[i];
         const TargetId id{static_cast<int>(i)};
-        const int port = node.url.port(node.url.scheme() == "https"_L1 ? 443 : 80);
+        const int port = httpPortOf(node.url);
         const auto [otherHost, otherPort] = split(node.connectTo);
         enter(m_byPlace, placeOf(spelled(node.url.host()), port), id);
         if (otherPort >= 0)

@@ -4,6 +4,7 @@
 
 #include "audit/Audit.h"
 #include "audit/AuditInput.h"
+#include "base/Url.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
 #include "health/rules/ValueTable.h"
@@ -148,7 +149,7 @@ private:
             // The proxy may reach its nodes over another network than this computer does.
             const QUrl &url = node->settings.url;
             if (own != m_servers.end() && own->status.isEmpty() && own->address.host == url.host() &&
-                own->address.port == url.port(url.scheme() == u"https" ? 443 : 80))
+                own->address.port == httpPortOf(url))
                 atUrl << node->settings.name;
         }
         m_result.insert(u"unused", unused);
@@ -164,7 +165,7 @@ private:
             !node.settings.connectTo.isEmpty() || !profileOf(node.settings.product).trafficPorts.isEmpty() ||
             !(m_hasNodes || m_values.contains(u"failing"_s)))
             return;
-        const int port = node.settings.url.port(node.settings.url.scheme() == u"https" ? 443 : 80);
+        const int port = httpPortOf(node.settings.url);
         for (const Upstream &server : m_servers) {
             if (!server.node && isServerOf({server.address.host, port}, node))
                 judge({{u"node"_s, node.settings.name},
@@ -237,7 +238,7 @@ QJsonObject readWay(const ClusterState &state, const QByteArray &output, const Q
     QJsonObject blocked;
     for (const TargetStatePtr &node : std::span(state.targets).first(state.file->nodes.size())) {
         const QUrl &url = node->settings.url;
-        const QString key = u"To %1 %2"_s.arg(url.host()).arg(url.port(url.scheme() == u"https" ? 443 : 80));
+        const QString key = u"To %1 %2"_s.arg(url.host()).arg(httpPortOf(url));
         const QByteArray result = valueIn(output, key);
         const Reachability &reach = node->facts.reachability;
         if (result.trimmed() == "0")

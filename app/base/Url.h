@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QUrl>
+
+namespace rollcall {
+
+/// The port of an HTTP or HTTPS address, also where it names none.
+inline int httpPortOf(const QUrl &url)
+{
+    return url.port(url.scheme() == u"https" ? 443 : 80);
+}
+
+} // namespace rollcall
