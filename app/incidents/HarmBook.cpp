@@ -50,8 +50,11 @@ bool isDuring(const Incident &incident, const UserOutcome &outcome, qint64 inter
     bool hasBegun = false;
     bool goesOn = false;
     for (const Harm &each : incident.harms) {
+        const Activity *activity = activityNamed(each.subject);
+        const bool isItsStart =
+            outcome.subject == UserOutcome::Other && activity && activity->row.contains(u"onlyRuns");
         if (each.subject.isEmpty() ||
-            (each.subject != outcome.subject && !FailureRun{.subject = each.subject}.isVital()))
+            (each.subject != outcome.subject && !isItsStart && !FailureRun{.subject = each.subject}.isVital()))
             continue;
         hasBegun |= each.span.from < outcome.to + interval;
         goesOn |= each.span.to > outcome.from - interval;

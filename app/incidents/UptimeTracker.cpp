@@ -157,7 +157,7 @@ void UptimeTracker::addFailures(const HarmBook &harms, qint64 now)
         // One phone that lost its network says nothing of the rest of the night.
         const bool isOneDrop = !isService && run.outcomes == 1 && run.failed == 0 && run.givenUp > 0;
         const qint64 until = run.isOnlyLogged || isOneDrop ? run.to : run.isOpen() ? now : run.endedAt;
-        report({run.doubtFrom, until, isRetracted ? UptimeSpan::Level::Served : UptimeSpan::Level::Unclear}, run, 1);
+        report({run.unknownFrom, until, isRetracted ? UptimeSpan::Level::Served : UptimeSpan::Level::Unclear}, run, 1);
         const bool isOutage =
             isService && !isRetracted && !harms.isClaimed(run) && run.failed >= (run.isConfirmed ? 1 : 2);
         UptimeSpan span = harms.spanOf(run, isOutage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Served);

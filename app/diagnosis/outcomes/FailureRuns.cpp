@@ -47,6 +47,9 @@ void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qi
         const bool isNext = outcome.from - known.last.to < interval / 2;
         qint64 from =
             isMost ? outcome.to - failingTimeOf(outcome) - (isNext ? failingTimeOf(known.last) : 0) : outcome.from;
+        // The log has the very second, unless the failures began in its last reading.
+        if (outcome.failedFrom > 0 && !(isNext && known.last.lost() > 0))
+            from = outcome.failedFrom;
         from = std::clamp(known.workedAt, from - outcome.waited, from);
         const qint64 doubtFrom = known.workedAt > 0 ? std::clamp(known.workedAt, from - LongestLull, from) : from;
         // Users may have met an outage of the service before our next request did.
@@ -54,7 +57,12 @@ void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qi
             if (outcome.subject == UserOutcome::Service && !each.isOuter && each.isOpen() && each.from >= doubtFrom)
                 from = std::min(from, each.from);
         }
-        run = &m_runs.emplace_back(FailureRun{++m_lastId, outcome.subject, isOuter, isMost, doubtFrom, from});
+        run =
+            &m_runs.emplace_back(FailureRun{++m_lastId, outcome.subject, isOuter, isMost, doubtFrom, from, doubtFrom});
+        if (outcome.worked > 0)
+            run->unknownFrom = outcome.failedFrom > 0
+                                   ? from
+                                   : std::max(doubtFrom, outcome.to - failingTimeOf(outcome) - outcome.waited);
     }
     // After a gap in the readings, the nodes' long spans fall into two outcomes.
     if (isMost && run->outcomes == 1 && outcome.to - outcome.from > 2 * interval)

@@ -18,11 +18,12 @@ struct FailureRun
     bool isMost = true;
     qint64 doubtFrom = 0; ///< the last success before it
     qint64 from = 0;
-    qint64 to = 0;        ///< the first success, if that came soon; else the last failure
-    qint64 endedAt = 0;   ///< the first success; 0: none yet
-    qint64 failedAt = 0;  ///< when the last attempt that failed was made
-    qint64 servedAt = 0;  ///< of the service: the first success of a user since; 0: none was seen
-    qint64 excusedAt = 0; ///< the end of the outage of the service in which all its failures fell; 0: they did not
+    qint64 unknownFrom = 0; ///< like `doubtFrom`, but after the successes of its first outcome
+    qint64 to = 0;          ///< the first success, if that came soon; else the last failure
+    qint64 endedAt = 0;     ///< the first success; 0: none yet
+    qint64 failedAt = 0;    ///< when the last attempt that failed was made
+    qint64 servedAt = 0;    ///< of the service: the first success of a user since; 0: none was seen
+    qint64 excusedAt = 0;   ///< the end of the outage of the service in which all its failures fell; 0: they did not
     double failed = 0, refused = 0, givenUp = 0;
     int outcomes = 0;
     bool isConfirmed = false;

@@ -30,6 +30,7 @@ struct UserOutcome
     qint64 waited = 0;        ///< by those that failed, which began so much earlier
     bool isConfirmed = false; ///< something else shows the same fault; without attempts, it says only that
     bool isProven = false;    ///< a finding says that the activity fails, so even a small share counts
+    qint64 failedFrom = 0;    ///< none of the span's requests failed before then; 0: unknown
 
     /// Whether it counts users' own requests.
     bool isOfRequests() const;

@@ -104,6 +104,10 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
     QSet<const Activity *> endedBadly;
     const bool isLog = state.activities->log && &round == &*state.activities->log;
     const auto witness = isLog ? UserOutcome::Witness::AccessLog : UserOutcome::Witness::Metrics;
+    // If a reading was missed, earlier ones may have failed.
+    const qint64 runFrom =
+        round.failedFrom && from == round.from ? std::min(until, utcMsOf(state, *round.failedFrom)) : 0;
+    const qint64 failedFrom = runFrom > 0 ? std::max(runFrom, utcMsOf(state, from - 1s)) : 0;
     double worked = 0;
     double turnedAway = 0; // for lack of a node
     Attempts other;
@@ -138,6 +142,9 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
         outcome.failed += added.broken;
         outcome.refused += added.refused;
         outcome.givenUp += givenUp;
+        outcome.failedFrom = outcome.refused > 0                             ? 0
+                             : each.way->activity->row.contains(u"onlyRuns") ? runFrom
+                                                                             : failedFrom;
         // Where the log has no times, users may have waited since the last success.
         const double waited = each.status == LoggedAttempts::LeftEarly || each.status == 504 ? 30 : 0;
         outcome.waited = std::max(
@@ -168,8 +175,8 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
         // Attempts come evenly, and those that worked came first unless the round saw the outage end.
         const qint64 begin = utcMsOf(state, from);
         const double spared = round.servedFrom ? 0 : worked / (worked + turnedAway);
-        m_outcomes.push_back(
-            {UserOutcome::Service, witness, begin + qint64(spared * double(until - begin)), until, 0, turnedAway});
+        const qint64 first = failedFrom > 0 ? failedFrom : begin + qint64(spared * double(until - begin));
+        m_outcomes.push_back({UserOutcome::Service, witness, first, until, 0, turnedAway});
     }
     if (round.servedFrom)
         m_outcomes.push_back({UserOutcome::Service, witness, utcMsOf(state, *round.servedFrom), until, 1});

@@ -30,20 +30,24 @@ bool AccessLedger::add(const QJsonObject &reading, TimePoint at, double noticed)
     const qint64 now = std::max<qint64>(0, reading[u"at"].toInteger());
     const std::vector<AccessRound> rounds = AccessRound::allIn(reading[u"counts"].toObject());
     std::map<int, int> failedAlone; // by way, the rounds in which others worked
-    m_last.servedFrom.reset();
+    const auto timeOf = [&](qint64 logged) {
+        return at - std::clamp<Milliseconds>(Milliseconds(now - logged), 0ms, 24h);
+    };
+    m_last.servedFrom = m_last.failedFrom = std::nullopt;
     for (const AccessRound &each : rounds) {
         const bool lackedNode =
             std::ranges::any_of(each.ways, [](const auto &way) { return isOfSilentNode(int(way.second.status)); });
         if (lackedNode)
             m_last.servedFrom.reset();
         if (!m_last.servedFrom && each.servedFrom > 0)
-            m_last.servedFrom = at - std::clamp<Milliseconds>(Milliseconds(now - each.servedFrom), 0ms, 24h);
+            m_last.servedFrom = timeOf(each.servedFrom);
+        if (!m_last.failedFrom && each.failedFrom > 0)
+            m_last.failedFrom = timeOf(each.failedFrom);
         const bool hasSuccess =
             std::ranges::any_of(each.ways, [](const auto &way) { return way.second.attempts.worked > 0; });
         for (const auto &[index, way] : each.ways)
             failedAlone[index] += hasSuccess && way.lastBroken > 0 ? 1 : 0;
-        const Milliseconds age = std::clamp<Milliseconds>(Milliseconds(now - each.to), 0ms, 24h);
-        add(each, &each == &rounds.back() && age < 20s ? at : at - age, noticed);
+        add(each, &each == &rounds.back() && at - timeOf(each.to) < 20s ? at : timeOf(each.to), noticed);
     }
     if (m_readAt < at)
         add(AccessRound(), at, noticed);

@@ -16,6 +16,7 @@ struct WitnessReadings
     UsersFlow flow = {};
     Attempts other = {};                      ///< failed requests of no activity, since the watch began
     std::optional<TimePoint> servedFrom = {}; ///< in the log's last reading; see AccessRound
+    std::optional<TimePoint> failedFrom = {}; ///< likewise
 
     /// Null if nobody has taken it.
     const WayReading *find(const ActivityWay *way) const;

@@ -51,6 +51,8 @@ QJsonObject AccessRound::toJson() const
     QJsonObject json{{u"from"_s, from}, {u"to"_s, to}, {u"ways"_s, rows}};
     if (other.failed() > 0)
         json[u"other"] = QJsonArray{other.refused, other.broken};
+    if (failedFrom > 0)
+        json[u"failed"] = failedFrom - from;
     if (servedFrom > 0)
         json[u"served"] = servedFrom - from;
     return json;
@@ -71,8 +73,12 @@ std::vector<AccessRound> AccessRound::allIn(const QJsonObject &counts)
         round.to = std::clamp(json[u"to"].toInteger(), round.from, Latest);
         round.other = {.refused = std::clamp(json[u"other"][0].toDouble(), 0.0, 1e9),
                        .broken = std::clamp(json[u"other"][1].toDouble(), 0.0, 1e9)};
-        if (json[u"served"].isDouble())
-            round.servedFrom = round.from + std::clamp<qint64>(json[u"served"].toInteger(), 0, round.to - round.from);
+        const auto timeOf = [&round](const QJsonValue &offset, qint64 least) {
+            return offset.isDouble() ? round.from + std::clamp<qint64>(offset.toInteger(), least, round.to - round.from)
+                                     : 0;
+        };
+        round.failedFrom = timeOf(json[u"failed"], -3'600'000);
+        round.servedFrom = timeOf(json[u"served"], 0);
         for (const QJsonValue row : json[u"ways"].toArray()) {
             const qsizetype index = names.indexOf(row[0].toString());
             if (index < 0)

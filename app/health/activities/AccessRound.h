@@ -42,6 +42,9 @@ struct AccessRound
     qint64 from = 0, to = 0;
     std::map<int, LoggedAttempts> ways = {}; ///< by the index in activityWays()
     Attempts other = {};                     ///< failed requests of no activity
+    /// The first attempt that got a server error or was given up; 0: there is none. Before `from` if a route's errors
+    /// have only now lasted long enough to count.
+    qint64 failedFrom = 0;
     qint64 servedFrom = 0; ///< the first success after which no request lacked a node; 0: there is none
 
     QJsonObject toJson() const;

@@ -118,6 +118,8 @@ bool AccessTally::isOfLastingRun(const AccessEntry &entry, std::size_t client)
     if (entry.at - std::exchange(run.last, entry.at) > FailureMemory || run.errors == 0)
         std::tie(run.first, run.errors) = std::tuple(entry.at, 0);
     const bool lasts = ++run.errors >= FewestErrors && entry.at - run.first >= 30'000;
+    if (lasts && run.successesLeft <= 0) // its first errors were counted as those of no activity
+        roundAt(entry.at).failedFrom = std::max(run.first, entry.at - FailureMemory);
     run.successesLeft = lasts ? SuccessesAfter : run.successesLeft;
     return lasts;
 }
@@ -172,6 +174,7 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
     if (isExpired && hasOnlyItsSessionExpired(client))
         return;
     AccessRound &round = roundAt(entry.at);
+    round.failedFrom = round.failedFrom > 0 || isRefused ? round.failedFrom : entry.at;
     round.servedFrom = isOfSilentNode(status) ? 0 : round.servedFrom;
     LoggedAttempts &counts = round.ways[way];
     WayState &state = m_ways[way];

@@ -76,6 +76,22 @@ TEST(CountedOnce, RequestsOfNoActivityCountToo)
     }
 }
 
+TEST(CountedOnce, ARouteThatKeepsFailingCountsFromItsFirstError)
+{
+    UsedSite site(UsedSite::Small, 1, UsedSite::withAccessLog);
+    site.users->otherPercent = 30;
+    site.run(1min);
+    site.users->atProxy[u"other"_s] = 500;
+    site.run(150s);
+    site.users->atProxy.clear();
+    site.runUntilCalm();
+    ASSERT_EQ(site.incidents().size(), 1);
+    const auto first = std::ranges::find(site.users->log, false, &SimulatedUsers::Attempt::hasWorked);
+    EXPECT_NEAR(double(timeIn(site.incidents()[0][u"openedAt"]) - first->at), 0, 2000);
+    const auto truth = double(site.users->failures());
+    EXPECT_NEAR(site.incidents()[0][u"failedRequests"].toInt(), truth, truth / 10);
+}
+
 TEST(CountedOnce, AnOutageAndTheGuidesGapEndWithTheFirstSuccessOfAUser)
 {
     std::vector<double> gaps;
@@ -96,7 +112,6 @@ TEST(CountedOnce, AnOutageAndTheGuidesGapEndWithTheFirstSuccessOfAUser)
         ImpactMeter meter;
         while (replay.value()->next().value())
             meter.observe(*replay.value()->state());
-        // It begins with the first failure that was seen.
         EXPECT_NEAR(gaps.emplace_back(meter.impact().longestGap.count()), double(length.count()),
                     double(length.count()) / 10);
         const auto failed = double(site.users->failures());

@@ -141,8 +141,7 @@ void UsedSite::run(Milliseconds length)
             clock.advance(0ms);
             idle = QAbstractEventDispatcher::instance()->processEvents(QEventLoop::AllEvents) ? 0 : idle + 1;
         }
-        if (now() % 2000 < 1000)
-            settle();
+        settle();
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/Trial.h"
+#include "health/activities/Doubts.h"
 #include "health/state/ClusterState.h"
 #include "support/LoggedSite.h"
 #include "watch/DoubtLooks.h"
@@ -141,6 +142,23 @@ TEST_F(AccessJudge, LooksComeAtOnceAndAreBounded)
     EXPECT_LE(count, 5 + 12);
 }
 
+TEST_F(AccessJudge, SomeClientsThatAreAlwaysRefusedRaiseADoubt)
+{
+    const auto doubtsWhileRefusing = [this](int clients) {
+        for (int i = 0; i < 48; ++i) {
+            request(i % 6, Read, i % 6 < clients ? 403 : 200);
+            if (i % 6 == 5)
+                read();
+        }
+        const WitnessReadings readings = ledger.readings();
+        return std::ranges::any_of(doubtsIn(readings.ways, TimePoint(now)), [](const ActivityDoubt &each) {
+            return each.reading->way->activity->id == u"read";
+        });
+    };
+    EXPECT_FALSE(doubtsWhileRefusing(1));
+    EXPECT_TRUE(doubtsWhileRefusing(2));
+}
+
 TEST_F(AccessJudge, ASoakIsHeldIfAThirdOfUploadsAreRefusedButNotForOneUser)
 {
     const auto stateNow = [this] {
@@ -230,6 +248,13 @@ TEST(AccessLogOfGitLab, CountsRunnersAndGraphQl)
     EXPECT_EQ(after("POST /api/graphql", 422), "");
     EXPECT_EQ(after("POST /api/graphql", 500), "issues");
     EXPECT_EQ(after("POST /api/graphql", 200), "");
+    for (const int status : {500, 302}) {
+        for (int i = 0; i < 12; ++i) {
+            site.request(9, "GET /a/b/-/wikis/home", status);
+            site.read();
+        }
+        EXPECT_EQ(site.read(), status == 500 ? "other-gitlab" : "");
+    }
 }
 
 TEST(OtherRoutes, OnlyServerErrorsThatLastOnOneRouteAreAFault)
