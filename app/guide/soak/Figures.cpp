@@ -22,7 +22,7 @@ Figures Figures::of(const TargetState &node)
     constexpr int Running = 2;
     Figures figures;
     if (const auto &metrics = node.facts.metrics) {
-        figures.attempts = metrics->value.attempts;
+        figures.attempts = node.facts.counted.attempts;
         if (const std::optional<double> all = metrics->value.goroutines)
             figures.goroutines = std::max(1.0, *all - PerWebSocket * metrics->value.websockets.value_or(0));
     }

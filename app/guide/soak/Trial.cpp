@@ -15,8 +15,8 @@ namespace rollcall::soak {
 void Trial::countFrom(const ClusterState &state)
 {
     for (const TargetStatePtr &target : state.targets) {
-        if (const MetricsFact *metrics = current(target->facts.metrics))
-            m_nodes[target->settings.name] = {{target->facts.metrics->at, Figures::of(*target)}, metrics->startTime};
+        if (const TargetFacts &facts = target->facts; current(facts.metrics))
+            m_nodes[target->settings.name] = {{facts.metrics->at, Figures::of(*target)}, facts.counted.firstReadAt};
     }
 }
 
@@ -25,16 +25,15 @@ bool Trial::read(const TargetState &target)
 {
     const QString &name = target.settings.name;
     const bool isChanged = m_sides.changed.contains(name);
-    const MetricsFact *metrics = current(target.facts.metrics);
-    if (!metrics || (!isChanged && !m_sides.unchanged.contains(name)))
+    if (!current(target.facts.metrics) || (!isChanged && !m_sides.unchanged.contains(name)))
         return false;
     const auto [place, isFirst] = m_nodes.try_emplace(name);
     if (!isFirst && place->second.last.at == target.facts.metrics->at)
         return false;
-    const Node was =
-        std::exchange(place->second, {{target.facts.metrics->at, Figures::of(target)}, metrics->startTime});
+    const Node was = std::exchange(place->second,
+                                   {{target.facts.metrics->at, Figures::of(target)}, target.facts.counted.firstReadAt});
     const Figures &now = place->second.last.figures;
-    const bool isRestarted = !isFirst && std::abs(was.startTime.value_or(0) - metrics->startTime.value_or(0)) > 3;
+    const bool isRestarted = !isFirst && was.firstReadAt != place->second.firstReadAt;
     if (isChanged && (!m_begunAt || isRestarted)) {
         m_begunAt = m_now;
         m_changed.clear();

@@ -64,7 +64,7 @@ private:
     struct Node
     {
         Reading last;
-        std::optional<double> startTime;
+        TimePoint firstReadAt; ///< of its process
     };
 
     bool read(const TargetState &target);

@@ -57,7 +57,7 @@ static bool describePage(const RuleInput &input, const TargetInput &target, QJso
     if (target.settings->isProxy ? failing > 0 || !isUrlWell(*target.facts) : loadsAtProxy && loading == 0)
         return false;
     // Some proxies hide the login page on purpose.
-    if (target.settings->isProxy && evidence.value(u"got") == "HTTP 404"_L1 && !target.facts->parts.contains(u"page"_s))
+    if (target.settings->isProxy && evidence.value(u"got") == "HTTP 404"_L1 && !target.facts->hasPageLoaded)
         return false;
     evidence.insert(u"activity"_s, u"webapp"_s);
     evidence.insert(u"symptom"_s, true);

@@ -62,9 +62,11 @@ private:
 
     bool stopsAtName()
     {
-        const QString &now = m_proxy.facts->peerAddress, &before = m_proxy.facts->servedAt;
-        // A name may have an address of each family, and one that accepts connections may be as good as the last.
-        const bool hasMoved = !before.isEmpty() && before != u"*" && now != before &&
+        const QStringList &served = m_proxy.facts->servedAt;
+        const QString now = m_proxy.facts->peerAddress, before = served.value(served.size() - 1);
+        // A name may have many addresses, or one of each family. One that accepts connections may be as good as the
+        // last.
+        const bool hasMoved = !before.isEmpty() && served.size() < 4 && !served.contains(now) &&
                               now.contains(u':') == before.contains(u':') &&
                               !isAcceptingInSilence(m_proxy.facts->reachability);
         bool isFound = false;

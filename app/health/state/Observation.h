@@ -167,6 +167,13 @@ struct UserRequests
     bool operator==(const UserRequests &) const = default;
 };
 
+/// The sum of the rounds of a node's process, for readers that may miss some; see CounterReader.
+struct ProcessAttempts
+{
+    TimePoint firstReadAt;  ///< tells it from the node's other processes
+    AttemptsByWay attempts; ///< with those from before then
+};
+
 /// Figures of the node: goroutines, requests, memory. The well-known ones are fields, so that rules need no strings.
 struct MetricsFact
 {

@@ -119,7 +119,8 @@ struct TargetFacts
     QDateTime logReadAt;                        ///< for the present trouble; invalid: `log` has only a status
     QJsonObject inspected;                      ///< the results of InspectionFact, by topic
     std::shared_ptr<const UserTraffic> traffic; ///< null: its metrics do not count requests
-    QMap<QString, PartUse> parts;               ///< as in MetricsFact
+    ProcessAttempts counted;
+    QMap<QString, PartUse> parts; ///< as in MetricsFact
     Boxed<Known<BalancerFact>> balancer;
     Boxed<Known<DatabaseFact>> database;
     DatabaseTrail databaseTrail;
@@ -131,7 +132,8 @@ struct TargetFacts
     qint64 failedRequests = 0;              ///< of those: no answer, or status 5xx
     std::shared_ptr<const PeerCertificate> certificate;
     QString peerAddress;
-    QString servedAt;                     ///< the `peerAddress` of the last valid answer
+    QStringList servedAt;                 ///< the last four values of `peerAddress` at valid answers, newest last
+    bool hasPageLoaded = false;           ///< at least once
     std::vector<Restart> restarts;        ///< restarts observed while watching; the most recent ones, oldest first
     std::chrono::microseconds latency{0}; ///< of the primary probe's last answer
     /// Goroutines (or threads, for products without goroutines) over the last 30 minutes, oldest first. Used by the

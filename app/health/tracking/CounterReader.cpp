@@ -74,14 +74,17 @@ std::optional<NodeRound> CounterReader::take(const MetricsFact &metrics, TimePoi
     if (now.endpoints.isEmpty() && now.attempts.isEmpty() && !now.api)
         return std::nullopt;
     NodeRound round{m_last ? m_last->at : at, at};
-    // What a process counted while it started is left out, like what the old one counted last.
-    round.isContinued = m_last && m_last->startTime == now.startTime &&
+    // A start time wavers when the clock is adjusted. What a process counted while it started is left out, like what
+    // the old one counted last.
+    round.isContinued = m_last && std::abs(m_last->startTime.value_or(0) - now.startTime.value_or(0)) <= 3 &&
                         !hasFallen(gainSince(totalOf(now.endpoints), totalOf(m_last->endpoints))) &&
                         !(now.api && m_last->api && hasFallen(gainSince(*now.api, *m_last->api)));
-    if (round.isContinued)
+    if (round.isContinued) {
         fill(round, *m_last, now);
-    else
+    } else {
         *this = {};
+        m_sum = {at, now.attempts};
+    }
     m_last = std::move(now);
     return round;
 }
@@ -99,7 +102,7 @@ void CounterReader::fill(NodeRound &round, const Reading &last, const Reading &n
         const bool hasGained = total != before && total.count() >= before.count();
         const Attempts added = m_ownByWay[index].takeFrom(hasGained ? total - before : Attempts());
         if (hasGained)
-            round.attempts[index] = added;
+            m_sum.attempts[index] += round.attempts[index] = added;
     }
     if (now.api && last.api) {
         round.api = gainSince(*now.api, *last.api);

@@ -42,6 +42,7 @@ public:
     void noteOwn(const QString &handler, const Outcome &outcome);
     /// Notes that one of our probes got an error status from this node, or from any node through the proxy.
     void noteOwnError();
+    const ProcessAttempts &sum() const { return m_sum; }
 
 private:
     struct Reading
@@ -65,6 +66,7 @@ private:
     void fill(NodeRound &round, const Reading &last, const Reading &now);
 
     std::optional<Reading> m_last;
+    ProcessAttempts m_sum;
     std::map<int, Own> m_ownByWay;
     Own m_ownOfUsers, m_ownErrors;
 };

@@ -223,11 +223,12 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         facts.peerAddress = observation.peerAddress;
         result.isNewAddress = true;
     }
-    if (observation.spec->isPrimary && outcome.answered())
-        facts.servedAt =
-            facts.servedAt.isEmpty() || facts.servedAt == facts.peerAddress ? facts.peerAddress : u"*"_s; // several
-    if (settings.isProxy && probe == u"page" && outcome.status == 200)
-        facts.parts[probe].workedAt = outcome.at;
+    if (QStringList &served = facts.servedAt;
+        observation.spec->isPrimary && outcome.answered() && !served.endsWith(facts.peerAddress)) {
+        served.removeOne(facts.peerAddress);
+        served = served.last(std::min<qsizetype>(3, served.size())) << facts.peerAddress;
+    }
+    facts.hasPageLoaded |= probe == u"page" && outcome.status == 200;
     if (observation.certificate && (!facts.certificate || *facts.certificate != *observation.certificate)) {
         facts.certificate = observation.certificate;
         result.isRelevant = true;
@@ -526,6 +527,7 @@ void TargetTracker::foldMetrics(const MetricsFact &metrics, const Outcome &outco
 {
     foldTrend(metrics, outcome, rules, result);
     result.round = counters.take(metrics, outcome.at);
+    facts.counted = counters.sum();
     const auto before = std::exchange(
         facts.traffic, result.round ? UserTraffic::after(facts.traffic.get(), metrics, *result.round) : nullptr);
     if ((before && before->isHigh()) || (facts.traffic && facts.traffic->isHigh()))

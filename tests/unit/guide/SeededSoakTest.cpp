@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Upgrades of three nodes under seeded traffic. tests/README.md describes it.
 #include "guide/soak/Trial.h"
+#include "health/tracking/CounterReader.h"
 
 #include <QJsonDocument>
 #include <gtest/gtest.h>
@@ -55,6 +56,7 @@ private:
         int nuisance = 0; ///< rounds for which somebody is refused
         const char *knocksAt = "";
         AttemptsByWay attempts = {};
+        CounterReader counters = {};
     };
     struct Use
     {
@@ -120,6 +122,8 @@ private:
             target->settings.name = QString::number(state.targets.size());
             target->settings.interval = std::chrono::seconds(15);
             target->facts.metrics = Known<MetricsFact>{metrics, m_now, {}};
+            node.counters.take(metrics, m_now);
+            target->facts.counted = node.counters.sum();
             state.targets.push_back(target);
         }
         return state;

@@ -224,8 +224,6 @@ inline FakeHttp::Reply CanaryTest::reply(const HttpRequest &request)
         return recorded(QStringLiteral("login-ok"));
     if (path == QStringLiteral("/api/v4/users/logout"))
         return FakeHttp::answer(200, R"({"status":"OK"})");
-    if (path == QStringLiteral("/login"))
-        return FakeHttp::answer(200, "<!doctype html><html></html>", "Content-Type: text/html\r\n");
     if (path == QStringLiteral("/api/v4/files")) {
         const QString id = QStringLiteral("file%1").arg(files.size()).leftJustified(26, u'f');
         const qsizetype begin = request.body.indexOf("octet-stream\r\n\r\n") + 16;

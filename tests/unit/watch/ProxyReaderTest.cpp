@@ -90,6 +90,43 @@ TEST_F(ProxyReading, ANodeIsBlockedOnlyIfTwoLooksSaySo)
     EXPECT_EQ(readWay(*state(), unknown, unknown).value(u"blocked").toObject().size(), 0);
 }
 
+TEST_F(ProxyReading, ABlockedWayToANodeThatAnswersIsNamed)
+{
+    const QByteArray dropped = "Processes=2\nTo 10.0.0.2 8065=124 \n";
+    faults({});
+    seen.insert(u"way", readWay(*state(), dropped, dropped));
+    bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, seen}});
+    EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::StartsWith("The proxy cannot connect to app2"));
+    ways[2] = Way::Refuses;
+    EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::Not(testing::HasSubstr("proxy")));
+}
+
+TEST(PublicName, LeadsElsewhereOnlyIfThatAddressNeverServed)
+{
+    const auto movedFrom = [](std::initializer_list<int> served, int failing) {
+        Bench bench(1, true);
+        const auto ask = [&bench](int host, bool isServed) {
+            bench.elapsed += bench.file.retryAfter;
+            Observation seen;
+            seen.spec = bench.spec(0, u"ping"_s);
+            seen.outcome = isServed ? bench.outcome() : bench.outcome(Outcome::Kind::Failed, 0);
+            seen.outcome.failure = isServed ? NetFailure::None : NetFailure::Refused;
+            seen.peerAddress = u"192.0.2.%1"_s.arg(host);
+            bench.evaluator().observe(seen);
+            bench.pingAll();
+        };
+        for (const int host : served)
+            ask(host, true);
+        ask(failing, false);
+        ask(failing, false);
+        return diagnosisOf(*bench.state())->problems.at(0).cause().evidence[u"ledTo"].toString().toStdString();
+    };
+    EXPECT_EQ(movedFrom({1}, 9), "192.0.2.1");
+    EXPECT_EQ(movedFrom({1, 2}, 9), "192.0.2.2") << "also after an earlier move";
+    EXPECT_EQ(movedFrom({1, 2}, 1), "") << "it has two addresses";
+    EXPECT_EQ(movedFrom({1, 2, 3, 4, 5}, 9), "") << "it has many";
+}
+
 TEST_F(ProxyReading, ALowLimitCountsOnceItRefusesAnAllowedUploadAndExplainsNoOutage)
 {
     nginxSays("100M", "1m");
