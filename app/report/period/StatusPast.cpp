@@ -40,6 +40,29 @@ bool isOverBefore(const Incident &incident, qint64 time)
                                [time](const Harm &each) { return std::max(each.span.to, each.unknownUntil) < time; });
 }
 
+auto kindOfSpan(const UptimeSpan &span)
+{
+    return std::tie(span.level, span.isPlanned, span.basis, span.seen, span.failing, span.slow);
+}
+
+/// Sorts the adjoining spans of each hour by kind, so that they can be joined. That keeps each day's sums.
+void sortWithinHours(std::span<UptimeSpan> spans, const QTimeZone &zone)
+{
+    constexpr qint64 Hour = 3'600'000;
+    for (auto first = spans.begin(), end = first; first != spans.end(); first = end) {
+        qint64 at = first->from;
+        const qint64 local = at + 1000LL * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(at, zone));
+        const qint64 limit = at + Hour - local % Hour;
+        for (++end; end != spans.end() && end->from == std::prev(end)->to && end->to <= limit;)
+            ++end;
+        std::sort(first, end, [](const UptimeSpan &a, const UptimeSpan &b) { return kindOfSpan(a) < kindOfSpan(b); });
+        for (UptimeSpan &each : std::span(first, end)) {
+            each.to += at - each.from;
+            each.from = std::exchange(at, each.to);
+        }
+    }
+}
+
 /// Joins neighbours that are alike, and lets all share their lists of activities.
 std::vector<UptimeSpan> packedSpans(std::vector<UptimeSpan> spans)
 {
@@ -48,10 +71,7 @@ std::vector<UptimeSpan> packedSpans(std::vector<UptimeSpan> spans)
     for (UptimeSpan &span : spans) {
         for (QStringList *list : {&span.seen, &span.failing, &span.slow})
             *list = *lists.insert(*list);
-        const auto kindOf = [](const UptimeSpan &each) {
-            return std::tie(each.level, each.isPlanned, each.basis, each.seen, each.failing, each.slow);
-        };
-        if (!packed.empty() && packed.back().to == span.from && kindOf(packed.back()) == kindOf(span))
+        if (!packed.empty() && packed.back().to == span.from && kindOfSpan(packed.back()) == kindOfSpan(span))
             packed.back().to = span.to;
         else
             packed.push_back(std::move(span));
@@ -78,7 +98,7 @@ Result<void> StatusPast::complete(StatusPage &page, const QString &folder)
     const bool isStored = !folder.isEmpty() && QFileInfo::exists(storedhistory::incidentsIn(folder));
     Result<void> stored = isStored ? read(folder, page.now, recent) : Result<void>();
     if (std::abs(page.now - SettlesAfter - m_settledUntil) >= SettleEvery)
-        settle(recent, page.now);
+        settle(recent, page.now, page.zone);
     page.uptime = m_settled;
     std::ranges::copy_if(recent, std::back_inserter(page.uptime),
                          [this](const UptimeSpan &each) { return each.to > m_settledUntil; });
@@ -101,7 +121,15 @@ Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<Upt
         m_readsAll = true;
         return watched ? stored.error() : watched.error();
     }
-    m_settledUntil = readsAll ? 0 : m_settledUntil;
+    if (readsAll) {
+        m_settledUntil = 0;
+        // Laid over the stored times, harm that was moved would count twice.
+        std::erase_if(m_settled, [this, &watched](const UptimeSpan &own) {
+            return own.from < m_sortedUntil && std::ranges::any_of(watched.value(), [&own](const UptimeSpan &each) {
+                       return each.from < own.to && own.from < each.to;
+                   });
+        });
+    }
     spans.insert(spans.end(), watched.value().begin(), watched.value().end());
     QSet<qint64> missing = std::exchange(m_storedOpen, {});
     const std::size_t known = m_incidents.size();
@@ -121,7 +149,7 @@ Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<Upt
     return read(folder, now, spans);
 }
 
-void StatusPast::settle(std::vector<UptimeSpan> spans, qint64 now)
+void StatusPast::settle(std::vector<UptimeSpan> spans, qint64 now, const QTimeZone &zone)
 {
     constexpr std::ptrdiff_t MostListed = 20;
     const qint64 oldest = now - StatusPage::Past.count();
@@ -131,11 +159,21 @@ void StatusPast::settle(std::vector<UptimeSpan> spans, qint64 now)
         (isOverBefore(each, m_settledUntil) ? over : m_incidents).push_back(std::move(each));
     spans = spansWithin(std::move(spans), oldest, m_settledUntil);
     std::ranges::move(m_settled, std::back_inserter(spans));
-    m_settled = packedSpans(spansWithin(withHarms(std::move(spans), over), oldest, LatestUtc));
+    spans = spansWithin(withHarms(std::move(spans), over), oldest, LatestUtc);
     std::erase_if(m_spans, [this](const auto &each) { return each.second.to <= m_settledUntil; });
     std::erase_if(over, [oldest](const Incident &each) { return each.harms.empty() || isOverBefore(each, oldest); });
     std::ranges::sort(over, std::greater(), &Incident::closedAt);
     std::move(over.begin(), over.begin() + std::min(MostListed, std::ssize(over)), std::back_inserter(m_incidents));
+    if (std::ssize(over) >= MostListed) { // then the page lists nothing older than the incidents that are kept
+        qint64 until = m_settledUntil;
+        for (const Incident &each : m_incidents) {
+            for (const Harm &harm : each.harms)
+                until = std::min(until, harm.span.from);
+        }
+        sortWithinHours({spans.begin(), std::ranges::lower_bound(spans, until, {}, &UptimeSpan::to)}, zone);
+        m_sortedUntil = std::max(m_sortedUntil, until);
+    }
+    m_settled = packedSpans(std::move(spans));
 }
 
 } // namespace rollcall

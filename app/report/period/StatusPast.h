@@ -21,14 +21,15 @@ public:
 
 private:
     Result<void> read(const QString &folder, qint64 now, std::vector<UptimeSpan> &spans);
-    void settle(std::vector<UptimeSpan> spans, qint64 now);
+    void settle(std::vector<UptimeSpan> spans, qint64 now, const QTimeZone &zone);
 
     std::vector<UptimeSpan> m_settled;    ///< with the harm of the incidents
     std::map<qint64, UptimeSpan> m_spans; ///< the watch's own that are not settled, by start
     std::vector<Incident> m_incidents;
     QSet<qint64> m_storedOpen; ///< ids
     qint64 m_settledUntil = 0;
-    qint64 m_checkedAt = 0; ///< when the past was last checked for changes
+    qint64 m_sortedUntil = 0; ///< before then, the settled spans only have the sums of each hour
+    qint64 m_checkedAt = 0;   ///< when the past was last checked for changes
     qint64 m_fillMark = 0;
     bool m_readsAll = true; ///< the next time
 };

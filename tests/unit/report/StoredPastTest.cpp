@@ -243,5 +243,23 @@ TEST_F(StoredPast, APageThatKeepsItsPastEqualsOneThatReadsIt)
     EXPECT_EQ(html(kept, folder.path()), html(fresh, folder.path())) << "after a gap was filled";
 }
 
+TEST_F(StoredPast, APageKeepsOnlyTheSumsOfWhatItNoLongerLists)
+{
+    StatusPage exact{test::ClusterFixture(u"chat"_s, 1, maker.clock()).state(), {}, {}, now(), QTimeZone(19'800)};
+    exact.uptime.push_back({now() - 50 * Hour, now()});
+    for (qint64 at = now() - 49 * Hour; at < now() - Hour; at += 310'000) {
+        Incident &incident = exact.incidents.emplace_back();
+        incident.key = QString::number(at);
+        incident.openedAt = QDateTime::fromMSecsSinceEpoch(at, Utc);
+        incident.closedAt = incident.openedAt.addSecs(70);
+        incident.harms.push_back({.span = {at, at + 70'000, UptimeSpan::Level::Outage}, .isOpen = false});
+    }
+    StatusPage kept = exact;
+    StatusPast past;
+    ASSERT_TRUE(past.complete(kept, {}).ok());
+    EXPECT_EQ(kept.html().toStdString(), exact.html().toStdString());
+    EXPECT_LT(kept.uptime.size(), spansWithin(withHarms(exact.uptime, exact.incidents), 0, now()).size() / 2);
+}
+
 } // namespace
 } // namespace rollcall
