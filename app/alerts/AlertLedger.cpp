@@ -27,6 +27,8 @@ QStringList causeDigests(const Incident &incident)
                                                         log[u"known"].toString() + log[u"reason"].toString()})};
     if (const QJsonValue change = incident.evidence[u"change"]; change.isObject())
         digests << nameDigest({u"change "_s + subjectOf(change.toObject())});
+    if (incident.evidence.contains(u"daemon"))
+        digests << nameDigest({u"link "_s + incident.evidence[u"link"].toString()});
     if (incident.evidence.contains(u"starved"))
         digests << nameDigest({u"starved"_s});
     return digests;
@@ -256,7 +258,8 @@ bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const 
         return std::ranges::any_of(some, [&known](const QString &each) { return !known.contains(each); });
     };
     if (isWorse || hasNew(causeDigests(incident), told.causes + causeDigests(said)) ||
-        (hasNew(incident.targets, said.targets) && told.impact < UserImpact::Level::Outage))
+        (hasNew(incident.targets, said.targets + said.problem[u"nodes"].toVariant().toStringList()) &&
+         told.impact < UserImpact::Level::Outage))
         return true;
     const Finding &cause = problem.cause();
     const bool isOtherStage = said.problem[u"code"] != codeName(cause.code) && !isOfFailedRequests(cause.code) &&

@@ -330,7 +330,11 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
             impact.level == UserImpact::Level::Outage || hasLasted(state, incident.code, incident.openedAt) ||
             std::ranges::any_of(problem.effects,
                                 [&state](const Finding &each) { return hasLasted(state, each.code, each.since); });
-        if (!isSure || std::abs(m_watchedAt - announced) < 2 * state.file->interval.count())
+        // A proxy that gave up on its nodes for a moment is more often an effect than a cause.
+        const bool mayBeOver =
+            problem.cause().evidence.contains(u"ceased") &&
+            Milliseconds(incident.openedAt.msecsTo(state.utc)) < state.file->retryAfter + 2 * state.file->interval;
+        if (!isSure || mayBeOver || std::abs(m_watchedAt - announced) < 2 * state.file->interval.count())
             return;
         incident.id = m_isFollowing ? m_nextProvisionalId++ : m_nextId++;
         incident.openedAt =

@@ -160,6 +160,8 @@ static void ruleProxyError(const RuleInput &input, Findings &findings)
         evidence->insert(u"share"_s, rounded(share.part(), 0.01));
         evidence->insert(u"connections"_s, share.all);
         evidence->insert(u"failed"_s, share.bad);
+        if (share.bad + share.wellSince == share.all && share.wellSince > 0 && hanging.empty())
+            evidence->insert(u"ceased"_s, true); // so far, it was one run of failures
         if (failures.status > 0)
             evidence->insert(u"status"_s, failures.status);
         if (!hanging.empty())
