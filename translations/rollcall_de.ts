@@ -7167,7 +7167,7 @@ SYN-SENT: a firewall or the network blocks them; no output: the database refuses
 SYN-SENT: eine Firewall oder das Netz; keine Zeile: abgelehnt oder ein anderer Port; viele ESTAB: das Netz funktioniert, aber vielleicht sind alle Verbindungen des Knotens belegt.</translation>
     </message>
     <message>
-        <source>No node reaches the database. See whether it accepts connections.
+        <source>The database fails for every node. See whether it accepts connections.
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: go to the next step.</source>
         <translation>Alle Knoten sind betroffen. Prüfen Sie, ob die Datenbank Verbindungen annimmt.
 no response: ihr Dienst oder eine volle Platte; rejecting: sie stellt sich wieder her, warten; accepting: weiter.</translation>
@@ -7191,7 +7191,7 @@ No answer within five seconds: the NFS server hangs.</source>
 Keine Antwort binnen fünf Sekunden: der NFS-Server hängt.</translation>
     </message>
     <message>
-        <source>No node reaches the file store, so check the storage itself.
+        <source>The file store fails for every node, so check the storage itself.
 124: the NFS server hangs; 0: it is full, or the permissions are wrong; S3: check its keys, its policy, and that no clock is over 15 minutes off.</source>
         <translation>Alle Knoten sind betroffen; prüfen Sie daher den Speicher selbst.
 124: der NFS-Server hängt; 0: er ist voll, oder die Rechte stimmen nicht. Bei S3: seine Schlüssel, seine Richtlinie oder Uhren, die über 15 Minuten falsch gehen.</translation>
@@ -13912,21 +13912,21 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <translation>der Konfigurations-Hash weicht auf {nodes} ab{cut}, aber alle lesbaren Einstellungen sind gleich: Entweder unterscheidet sich ein maskierter Wert, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
     </message>
     <message>
-        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
-        <translation>{nodes} haben verschiedene Client-Konfigurationen{cut}, daher laden Browser immer wieder neu</translation>
+        <source>{nodes} have different client configurations{cut}, so browsers may reload again and again</source>
+        <translation>{nodes} haben verschiedene Client-Konfigurationen{cut}, daher laden Browser womöglich immer wieder neu</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes} hat eine andere Client-Konfiguration als die anderen {count}{cut}, daher laden Browser immer wieder neu</numerusform>
-            <numerusform>{nodes} haben eine andere Client-Konfiguration als die anderen {count}{cut}, daher laden Browser immer wieder neu</numerusform>
+            <numerusform>{nodes} hat eine andere Client-Konfiguration als die anderen {count}{cut}, daher laden Browser womöglich immer wieder neu</numerusform>
+            <numerusform>{nodes} haben eine andere Client-Konfiguration als die anderen {count}{cut}, daher laden Browser womöglich immer wieder neu</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes} hat eine andere Client-Konfiguration als {count} andere{cut}, daher laden Browser immer wieder neu</numerusform>
-            <numerusform>{nodes} haben eine andere Client-Konfiguration als {count} andere{cut}, daher laden Browser immer wieder neu</numerusform>
+            <numerusform>{nodes} hat eine andere Client-Konfiguration als {count} andere{cut}, daher laden Browser womöglich immer wieder neu</numerusform>
+            <numerusform>{nodes} haben eine andere Client-Konfiguration als {count} andere{cut}, daher laden Browser womöglich immer wieder neu</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -19222,6 +19222,82 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>the web app does not always load</source>
         <translation>die Web-App lädt nicht immer</translation>
+    </message>
+    <message>
+        <source>connections did not get to {program}</source>
+        <translation>Verbindungen kamen nicht bei {program} an</translation>
+    </message>
+    <message>
+        <source>{program} did not listen on its port</source>
+        <translation>{program} lauschte nicht auf seinem Port</translation>
+    </message>
+    <message>
+        <source>{program} was not running</source>
+        <translation>{program} lief nicht</translation>
+    </message>
+    <message>
+        <source>nginx itself turned requests away</source>
+        <translation>nginx selbst wies Anfragen ab</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} was wrong</source>
+        <translation>die Proxy-Einstellung {setting} war falsch</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container of {nodes}</source>
+        <translation>Docker konnte den Container von {nodes} nicht starten</translation>
+    </message>
+    <message>
+        <source>a unit that {nodes} needs had failed</source>
+        <translation>eine von {nodes} benötigte Unit war ausgefallen</translation>
+    </message>
+    <message>
+        <source>a web service of {nodes} was not running</source>
+        <translation>ein Webdienst auf {nodes} lief nicht</translation>
+    </message>
+    <message>
+        <source>systemd gave up starting {nodes}</source>
+        <translation>systemd gab den Start von {nodes} auf</translation>
+    </message>
+    <message>
+        <source>the container of {nodes} was paused</source>
+        <translation>der Container von {nodes} war pausiert</translation>
+    </message>
+    <message>
+        <source>the process of {nodes} hung</source>
+        <translation>der Prozess auf {nodes} hing</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was masked</source>
+        <translation>der Dienst auf {nodes} war maskiert</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was stopped, and not enabled at boot</source>
+        <translation>der Dienst auf {nodes} war gestoppt und nicht für den Systemstart aktiviert</translation>
+    </message>
+    <message>
+        <source>the unit file of {nodes} was invalid</source>
+        <translation>die Unit-Datei auf {nodes} war ungültig</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group did not exist on {nodes}</source>
+        <translation>Benutzer oder Gruppe der Unit fehlte auf {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} had no container</source>
+        <translation>auf {nodes} fehlte der Container</translation>
+    </message>
+    <message>
+        <source>{nodes} had reached its limit of open files</source>
+        <translation>{nodes} hatte sein Limit für offene Dateien erreicht</translation>
+    </message>
+    <message>
+        <source>{nodes} listened on another port</source>
+        <translation>{nodes} lauschte auf einem anderen Port</translation>
+    </message>
+    <message>
+        <source>{nodes} listened only on another address</source>
+        <translation>{nodes} lauschte nur auf einer anderen Adresse</translation>
     </message>
 </context>
 <context>

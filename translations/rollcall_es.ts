@@ -7648,7 +7648,7 @@ SYN-SENT: un firewall o la red; ninguna línea: rechazo u otro puerto; muchos ES
         <translation>Su log indica por qué lo rechazó la base de datos.</translation>
     </message>
     <message>
-        <source>No node reaches the database. See whether it accepts connections.
+        <source>The database fails for every node. See whether it accepts connections.
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: go to the next step.</source>
         <translation>Falla en todos los nodos. Compruebe si la base de datos acepta conexiones.
 no response: su servicio o un disco lleno; rejecting: se está recuperando, espere; accepting: continúe.</translation>
@@ -7672,7 +7672,7 @@ No answer within five seconds: the NFS server hangs.</source>
 Sin respuesta en cinco segundos: el servidor NFS está colgado.</translation>
     </message>
     <message>
-        <source>No node reaches the file store, so check the storage itself.
+        <source>The file store fails for every node, so check the storage itself.
 124: the NFS server hangs; 0: it is full, or the permissions are wrong; S3: check its keys, its policy, and that no clock is over 15 minutes off.</source>
         <translation>Falla en todos los nodos, así que revise el propio almacenamiento.
 124: el servidor NFS está colgado; 0: está lleno o los permisos son incorrectos. Con S3: sus claves, su política o un desfase de reloj de más de 15 minutos.</translation>
@@ -13912,21 +13912,21 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <translation>el hash de configuración difiere en {nodes}{cut}, pero todos los ajustes legibles son iguales: o difiere un valor enmascarado, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
     </message>
     <message>
-        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
-        <translation>{nodes} tienen configuraciones de cliente distintas{cut}, por lo que los navegadores recargan sin parar</translation>
+        <source>{nodes} have different client configurations{cut}, so browsers may reload again and again</source>
+        <translation>{nodes} tienen configuraciones de cliente distintas{cut}, por lo que los navegadores pueden recargarse sin parar</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes} no tiene la misma configuración de cliente que los otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
-            <numerusform>{nodes} no tienen la misma configuración de cliente que los otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
+            <numerusform>{nodes} no tiene la misma configuración de cliente que los otros {count}{cut}, por lo que los navegadores pueden recargarse sin parar</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración de cliente que los otros {count}{cut}, por lo que los navegadores pueden recargarse sin parar</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes} no tiene la misma configuración de cliente que otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
-            <numerusform>{nodes} no tienen la misma configuración de cliente que otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
+            <numerusform>{nodes} no tiene la misma configuración de cliente que otros {count}{cut}, por lo que los navegadores pueden recargarse sin parar</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración de cliente que otros {count}{cut}, por lo que los navegadores pueden recargarse sin parar</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -19222,6 +19222,82 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>the web app does not always load</source>
         <translation>la aplicación web no siempre carga</translation>
+    </message>
+    <message>
+        <source>connections did not get to {program}</source>
+        <translation>las conexiones no llegaban a {program}</translation>
+    </message>
+    <message>
+        <source>{program} did not listen on its port</source>
+        <translation>{program} no escuchaba en su puerto</translation>
+    </message>
+    <message>
+        <source>{program} was not running</source>
+        <translation>{program} no estaba en ejecución</translation>
+    </message>
+    <message>
+        <source>nginx itself turned requests away</source>
+        <translation>el propio nginx rechazaba solicitudes</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} was wrong</source>
+        <translation>el ajuste {setting} del proxy era incorrecto</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container of {nodes}</source>
+        <translation>Docker no pudo iniciar el contenedor de {nodes}</translation>
+    </message>
+    <message>
+        <source>a unit that {nodes} needs had failed</source>
+        <translation>había fallado una unidad que {nodes} necesita</translation>
+    </message>
+    <message>
+        <source>a web service of {nodes} was not running</source>
+        <translation>un servicio web de {nodes} no estaba en ejecución</translation>
+    </message>
+    <message>
+        <source>systemd gave up starting {nodes}</source>
+        <translation>systemd dejó de intentar iniciar {nodes}</translation>
+    </message>
+    <message>
+        <source>the container of {nodes} was paused</source>
+        <translation>el contenedor de {nodes} estaba en pausa</translation>
+    </message>
+    <message>
+        <source>the process of {nodes} hung</source>
+        <translation>el proceso de {nodes} estaba colgado</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was masked</source>
+        <translation>el servicio de {nodes} estaba enmascarado</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was stopped, and not enabled at boot</source>
+        <translation>el servicio de {nodes} estaba detenido y no habilitado en el arranque</translation>
+    </message>
+    <message>
+        <source>the unit file of {nodes} was invalid</source>
+        <translation>el archivo de unidad de {nodes} no era válido</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group did not exist on {nodes}</source>
+        <translation>el usuario o el grupo de la unidad no existía en {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} had no container</source>
+        <translation>{nodes} no tenía contenedor</translation>
+    </message>
+    <message>
+        <source>{nodes} had reached its limit of open files</source>
+        <translation>{nodes} había alcanzado su límite de archivos abiertos</translation>
+    </message>
+    <message>
+        <source>{nodes} listened on another port</source>
+        <translation>{nodes} escuchaba en otro puerto</translation>
+    </message>
+    <message>
+        <source>{nodes} listened only on another address</source>
+        <translation>{nodes} solo escuchaba en otra dirección</translation>
     </message>
 </context>
 <context>

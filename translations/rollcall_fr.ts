@@ -7648,9 +7648,9 @@ SYN-SENT&#xa0;: un pare-feu ou le réseau&#xa0;; aucune ligne&#xa0;: refus, ou a
         <translation>Son log indique pourquoi la base de données l’a refusé.</translation>
     </message>
     <message>
-        <source>No node reaches the database. See whether it accepts connections.
+        <source>The database fails for every node. See whether it accepts connections.
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: go to the next step.</source>
-        <translation>Aucun nœud n’y accède. Vérifiez si la base accepte les connexions.
+        <translation>Tous les nœuds sont touchés. Vérifiez si la base accepte les connexions.
 no response&#xa0;: son service, ou un disque plein&#xa0;; rejecting&#xa0;: récupération en cours, patientez&#xa0;; accepting&#xa0;: continuez.</translation>
     </message>
     <message>
@@ -7672,9 +7672,9 @@ No answer within five seconds: the NFS server hangs.</source>
 Pas de réponse en cinq secondes&#xa0;: le serveur NFS est bloqué.</translation>
     </message>
     <message>
-        <source>No node reaches the file store, so check the storage itself.
+        <source>The file store fails for every node, so check the storage itself.
 124: the NFS server hangs; 0: it is full, or the permissions are wrong; S3: check its keys, its policy, and that no clock is over 15 minutes off.</source>
-        <translation>Aucun nœud n’y accède&#xa0;: examinez le stockage lui-même.
+        <translation>Tous les nœuds sont touchés&#xa0;: examinez le stockage lui-même.
 124&#xa0;: le serveur NFS est bloqué&#xa0;; 0&#xa0;: il est plein, ou les droits sont incorrects. Avec S3&#xa0;: ses clés, sa politique, ou des horloges décalées de plus de 15 minutes.</translation>
     </message>
     <message>
@@ -13912,21 +13912,21 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques&#xa0;: soit une valeur masquée diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
     </message>
     <message>
-        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
-        <translation>{nodes} ont des configurations client différentes{cut}, si bien que les navigateurs rechargent sans cesse la page</translation>
+        <source>{nodes} have different client configurations{cut}, so browsers may reload again and again</source>
+        <translation>{nodes} ont des configurations client différentes{cut}, si bien que les navigateurs risquent de recharger sans cesse la page</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes} n’a pas la même configuration client que les {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
-            <numerusform>{nodes} n’ont pas la même configuration client que les {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+            <numerusform>{nodes} n’a pas la même configuration client que les {count} autres{cut}, si bien que les navigateurs risquent de recharger sans cesse la page</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration client que les {count} autres{cut}, si bien que les navigateurs risquent de recharger sans cesse la page</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes} n’a pas la même configuration client que {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
-            <numerusform>{nodes} n’ont pas la même configuration client que {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+            <numerusform>{nodes} n’a pas la même configuration client que {count} autres{cut}, si bien que les navigateurs risquent de recharger sans cesse la page</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration client que {count} autres{cut}, si bien que les navigateurs risquent de recharger sans cesse la page</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -19222,6 +19222,82 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>the web app does not always load</source>
         <translation>l’application web ne se charge pas toujours</translation>
+    </message>
+    <message>
+        <source>connections did not get to {program}</source>
+        <translation>les connexions ne parvenaient pas à {program}</translation>
+    </message>
+    <message>
+        <source>{program} did not listen on its port</source>
+        <translation>{program} n’écoutait pas sur son port</translation>
+    </message>
+    <message>
+        <source>{program} was not running</source>
+        <translation>{program} était arrêté</translation>
+    </message>
+    <message>
+        <source>nginx itself turned requests away</source>
+        <translation>nginx lui-même rejetait des requêtes</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} was wrong</source>
+        <translation>le paramètre {setting} du proxy était incorrect</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container of {nodes}</source>
+        <translation>Docker n’a pas pu démarrer le conteneur de {nodes}</translation>
+    </message>
+    <message>
+        <source>a unit that {nodes} needs had failed</source>
+        <translation>une unité requise par {nodes} avait échoué</translation>
+    </message>
+    <message>
+        <source>a web service of {nodes} was not running</source>
+        <translation>un service web de {nodes} était arrêté</translation>
+    </message>
+    <message>
+        <source>systemd gave up starting {nodes}</source>
+        <translation>systemd a renoncé à démarrer {nodes}</translation>
+    </message>
+    <message>
+        <source>the container of {nodes} was paused</source>
+        <translation>le conteneur de {nodes} était en pause</translation>
+    </message>
+    <message>
+        <source>the process of {nodes} hung</source>
+        <translation>le processus de {nodes} était bloqué</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was masked</source>
+        <translation>le service de {nodes} était masqué</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was stopped, and not enabled at boot</source>
+        <translation>le service de {nodes} était arrêté et non activé au démarrage</translation>
+    </message>
+    <message>
+        <source>the unit file of {nodes} was invalid</source>
+        <translation>le fichier d’unité de {nodes} était invalide</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group did not exist on {nodes}</source>
+        <translation>l’utilisateur ou le groupe de l’unité n’existait pas sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} had no container</source>
+        <translation>{nodes} n’avait pas de conteneur</translation>
+    </message>
+    <message>
+        <source>{nodes} had reached its limit of open files</source>
+        <translation>{nodes} avait atteint sa limite de fichiers ouverts</translation>
+    </message>
+    <message>
+        <source>{nodes} listened on another port</source>
+        <translation>{nodes} écoutait sur un autre port</translation>
+    </message>
+    <message>
+        <source>{nodes} listened only on another address</source>
+        <translation>{nodes} n’écoutait que sur une autre adresse</translation>
     </message>
 </context>
 <context>

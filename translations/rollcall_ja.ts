@@ -7546,9 +7546,9 @@ SYN-SENT: ファイアウォールかネットワークが原因です。出力�
         <translation>データベースに拒否された理由をログで確認します。</translation>
     </message>
     <message>
-        <source>No node reaches the database. See whether it accepts connections.
+        <source>The database fails for every node. See whether it accepts connections.
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: go to the next step.</source>
-        <translation>全ノードが接続できません。データベースが接続を受け付けるか確認します。
+        <translation>全ノードで失敗しています。データベースが接続を受け付けるか確認します。
 no response: サービスの異常かディスク満杯です。rejecting: リカバリ中のため待ちます。accepting: 次へ進みます。</translation>
     </message>
     <message>
@@ -7570,9 +7570,9 @@ No answer within five seconds: the NFS server hangs.</source>
 5秒以内に応答がない: NFSサーバーがハングしています。</translation>
     </message>
     <message>
-        <source>No node reaches the file store, so check the storage itself.
+        <source>The file store fails for every node, so check the storage itself.
 124: the NFS server hangs; 0: it is full, or the permissions are wrong; S3: check its keys, its policy, and that no clock is over 15 minutes off.</source>
-        <translation>全ノードがアクセスできないため、ストレージ自体を確認します。
+        <translation>全ノードで失敗しているため、ストレージ自体を確認します。
 124: NFSサーバーがハングしています。0: 満杯か権限の誤りです。S3の場合: キー、ポリシー、または15分を超える時刻のずれが原因です。</translation>
     </message>
     <message>
@@ -13716,19 +13716,19 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <translation>{nodes}の設定ハッシュが異なります{cut}が、参照できる設定はすべて同じです。マスクされた値が異なるか、ハッシュがノード起動時のままです（Mattermost 12.1より前で発生）</translation>
     </message>
     <message>
-        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
-        <translation>{nodes}のクライアント設定が一致しません{cut}。そのため、ブラウザーが再読み込みを繰り返します</translation>
+        <source>{nodes} have different client configurations{cut}, so browsers may reload again and again</source>
+        <translation>{nodes}のクライアント設定が一致しません{cut}。そのため、ブラウザーが再読み込みを繰り返す可能性があります</translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes}のクライアント設定が残り{count}台と異なります{cut}。そのため、ブラウザーが再読み込みを繰り返します</numerusform>
+            <numerusform>{nodes}のクライアント設定が残り{count}台と異なります{cut}。そのため、ブラウザーが再読み込みを繰り返す可能性があります</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers may reload again and again</source>
         <translation>
-            <numerusform>{nodes}のクライアント設定が他の{count}台と異なります{cut}。そのため、ブラウザーが再読み込みを繰り返します</numerusform>
+            <numerusform>{nodes}のクライアント設定が他の{count}台と異なります{cut}。そのため、ブラウザーが再読み込みを繰り返す可能性があります</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -19000,6 +19000,82 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>the web app does not always load</source>
         <translation>Web アプリを読み込めないことがあります</translation>
+    </message>
+    <message>
+        <source>connections did not get to {program}</source>
+        <translation>接続が{program}に届きませんでした</translation>
+    </message>
+    <message>
+        <source>{program} did not listen on its port</source>
+        <translation>{program}がポートで待ち受けていませんでした</translation>
+    </message>
+    <message>
+        <source>{program} was not running</source>
+        <translation>{program}が停止していました</translation>
+    </message>
+    <message>
+        <source>nginx itself turned requests away</source>
+        <translation>nginx自体がリクエストを拒否していました</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} was wrong</source>
+        <translation>プロキシの設定{setting}が誤っていました</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container of {nodes}</source>
+        <translation>Dockerが{nodes}のコンテナーを起動できませんでした</translation>
+    </message>
+    <message>
+        <source>a unit that {nodes} needs had failed</source>
+        <translation>{nodes}に必要なユニットが失敗していました</translation>
+    </message>
+    <message>
+        <source>a web service of {nodes} was not running</source>
+        <translation>{nodes}のWebサービスが停止していました</translation>
+    </message>
+    <message>
+        <source>systemd gave up starting {nodes}</source>
+        <translation>systemdが{nodes}の起動を断念しました</translation>
+    </message>
+    <message>
+        <source>the container of {nodes} was paused</source>
+        <translation>{nodes}のコンテナーが一時停止していました</translation>
+    </message>
+    <message>
+        <source>the process of {nodes} hung</source>
+        <translation>{nodes}のプロセスがハングしていました</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was masked</source>
+        <translation>{nodes}のサービスがマスクされていました</translation>
+    </message>
+    <message>
+        <source>the service of {nodes} was stopped, and not enabled at boot</source>
+        <translation>{nodes}のサービスが停止しており、自動起動も無効でした</translation>
+    </message>
+    <message>
+        <source>the unit file of {nodes} was invalid</source>
+        <translation>{nodes}のユニットファイルが無効でした</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group did not exist on {nodes}</source>
+        <translation>{nodes}にユニットのユーザーまたはグループが存在しませんでした</translation>
+    </message>
+    <message>
+        <source>{nodes} had no container</source>
+        <translation>{nodes}にコンテナーがありませんでした</translation>
+    </message>
+    <message>
+        <source>{nodes} had reached its limit of open files</source>
+        <translation>{nodes}が開けるファイル数の上限に達していました</translation>
+    </message>
+    <message>
+        <source>{nodes} listened on another port</source>
+        <translation>{nodes}が別のポートで待ち受けていました</translation>
+    </message>
+    <message>
+        <source>{nodes} listened only on another address</source>
+        <translation>{nodes}が別のアドレスでのみ待ち受けていました</translation>
     </message>
 </context>
 <context>

@@ -272,12 +272,12 @@ private:
         const TargetState *primary = primaryOf(m_state);
         const bool mayWrite = primary && primary->facts.reachability.isLive() && !find(Code::DatabaseNoPrimary);
         return lost != m_findings.end() && std::ranges::none_of(activities, [&](const ActivityState &each) {
+                   const bool isSound =
+                       each.level <= ActivityState::Level::Ok && each.lack != ActivityState::Lack::Successes;
                    return each.type->isOutage && each.type->row.contains(u"probes") && each.lastSuccess.isValid() &&
-                          each.lastSuccess >
-                              std::max(
-                                  lost->since.addMSecs((mayWrite && each.level == ActivityState::Level::Ok ? -2 : 2) *
-                                                       m_state.file->interval.count()),
-                                  m_state.utc.addMSecs(-2 * m_state.file->interval.count()));
+                          each.lastSuccess > std::max(lost->since.addMSecs((mayWrite && isSound ? -2 : 2) *
+                                                                           m_state.file->interval.count()),
+                                                      m_state.utc.addMSecs(-2 * m_state.file->interval.count()));
                });
     }
 
@@ -421,7 +421,27 @@ private:
     std::size_t m_delivering = 0;
 };
 
+std::vector<ActivityState> withOutage(std::vector<ActivityState> activities, const UserImpact &impact)
+{
+    for (ActivityState &each : activities) {
+        if (impact.level != ImpactLevel::Outage || impact.lacking != UserOutcome::Service || !each.type->isOutage ||
+            each.level == ActivityState::Level::Failing)
+            continue;
+        each.level = ActivityState::Level::Failing;
+        each.state = State::Critical;
+        each.failedShare = each.meanMs = std::nullopt; // they are from before
+    }
+    return activities;
+}
+
 } // namespace
+
+std::vector<ActivityState> feltActivitiesOf(const ClusterState &state)
+{
+    const ClusterState &stable = stableOf(state);
+    return stable.findings.empty() ? activitiesOf(state)
+                                   : withOutage(activitiesOf(state), ImpactJudge(stable, stable.findings, {}).judge());
+}
 
 const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> lists)
 {
@@ -446,7 +466,7 @@ UserImpact userImpactOf(const ClusterState &state, const Wording &wording)
 {
     const ImpactJudge judge(stableOf(state), stableOf(state).findings, wording);
     UserImpact impact = judge.judge();
-    impact.activities = toJson(judge.activities);
+    impact.activities = toJson(withOutage(judge.activities, impact));
     return impact;
 }
 

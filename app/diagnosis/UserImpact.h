@@ -8,6 +8,8 @@
 
 namespace rollcall {
 
+struct ActivityState;
+
 struct Problem;
 
 /// What users experience.
@@ -31,6 +33,8 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording = {});
 /// The same for one problem of its stable state alone.
 UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});
+/// Like activitiesOf(), but while the whole service is away, those that all users need fail without any attempt.
+std::vector<ActivityState> feltActivitiesOf(const ClusterState &state);
 /// Whether our requests to the public address fail while users' go on, so that the fault is on our own way there.
 bool isOnlyOwnWayBroken(const ClusterState &state);
 /// Whether it only warns of a date that has not come.

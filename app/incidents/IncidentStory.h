@@ -8,6 +8,9 @@
 
 namespace rollcall {
 
+/// In an incident's evidence: what a look at the machine of a node or the proxy first showed.
+inline constexpr QLatin1StringView FirstCauseKey("firstCause");
+
 /// Stores the problem with its incident. The worst impact and the fullest evidence stay, because mending destroys them.
 /// Returns whether it has more to tell than before.
 bool updateStory(Incident &incident, const ClusterState &state, const Problem &problem, UserImpact impact);

@@ -6,6 +6,7 @@
 #include "diagnosis/Causes.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/HostRows.h"
 #include "health/catalogue/Sources.h"
 #include "health/parts/LoggedParts.h"
 #include "health/parts/PartKind.h"
@@ -13,6 +14,7 @@
 #include "health/rules/Starvation.h"
 #include "health/wording/Wording.h"
 #include "incidents/IncidentFinding.h"
+#include "incidents/IncidentStory.h"
 
 #include <algorithm>
 
@@ -29,6 +31,19 @@ QDateTime utcAt(qint64 ms)
     return QDateTime::fromMSecsSinceEpoch(ms, Utc);
 }
 
+QJsonObject causeOnMachine(const QJsonObject &evidence)
+{
+    QJsonObject cause;
+    const bool isKnown =
+        evidence.contains(u"daemon") ||
+        (evidence.contains(u"hostCause") && !serviceStateMeaning(evidence[u"hostCause"].toString(), true).isEmpty());
+    for (const QStringView key : {u"hostCause", u"link", u"daemon", u"runs"}) {
+        if (isKnown && evidence.contains(key))
+            cause.insert(key, evidence[key]);
+    }
+    return cause;
+}
+
 void describe(Incident &incident, const ClusterState &state, Finding finding)
 {
     QStringList targets;
@@ -37,6 +52,11 @@ void describe(Incident &incident, const ClusterState &state, Finding finding)
     // The cause stays with the incident, also when the log has been forgotten.
     if (incident.code == finding.code && incident.evidence.contains(u"log") && !finding.evidence.contains(u"log"))
         finding.evidence.insert(u"log", incident.evidence.value(u"log"));
+    // So does what a look at the machine first showed, since mending it may take a restart.
+    if (incident.code == finding.code && incident.evidence.contains(FirstCauseKey))
+        finding.evidence.insert(FirstCauseKey, incident.evidence.value(FirstCauseKey));
+    else if (const QJsonObject cause = causeOnMachine(finding.evidence); !cause.isEmpty())
+        finding.evidence.insert(FirstCauseKey, cause);
     if (finding.code == Code::UpgradeHeld) // the incident keeps saying what was worse
         finding.evidence.remove(u"checking");
     if (incident.code != finding.code || incident.targets != targets || incident.evidence != finding.evidence ||

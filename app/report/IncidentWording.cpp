@@ -9,6 +9,7 @@
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityWording.h"
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/HostRows.h"
 #include "health/catalogue/Reasons.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartWording.h"
@@ -16,6 +17,7 @@
 #include "health/wording/CauseWording.h"
 #include "health/wording/ChangePhrases.h"
 #include "health/wording/Phrases.h"
+#include "incidents/IncidentStory.h"
 
 #include <QJsonArray>
 
@@ -61,6 +63,23 @@ QString pastOfPart(const FindingText &finding, const PartKind &part, bool isOfSo
                        {{"part", finding.phrases().text({part.noun.constData()})}});
 }
 
+/// Empty if no look at a machine showed why it gave no answer.
+QString pastOnMachine(const FindingText &finding)
+{
+    const QJsonValue seen = finding.evidence()[FirstCauseKey];
+    if (const QByteArray past =
+            seen[u"hostCause"].isString() ? serviceStateMeaning(seen[u"hostCause"].toString(), true) : QByteArray();
+        !past.isEmpty())
+        return finding.say({past.constData()});
+    if (!seen[u"daemon"].isString())
+        return {};
+    return finding.say({seen[u"link"] == "connection"_L1
+                            ? QT_TRANSLATE_NOOP("Wording", "connections did not get to {program}")
+                        : seen[u"runs"].toBool() ? QT_TRANSLATE_NOOP("Wording", "{program} did not listen on its port")
+                                                 : QT_TRANSLATE_NOOP("Wording", "{program} was not running")},
+                       {{"program", Wording::plain(seen[u"daemon"].toString(), 40)}});
+}
+
 /// Empty if only the symptom is known.
 QString pastCause(const Incident &incident, const StoredFinding &stored, const Wording &wording, bool followsLoss)
 {
@@ -86,6 +105,8 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
          isRepeated || (familyOf(incident.code) == Family::Logs && !entry.past.one))) {
         const QString why = partCause(phrases, stored.finding, true);
         const bool isOfSome = !incident.problem[u"nodes"].toArray().isEmpty();
+        if (why.isEmpty() && isLogged && logged->code != Code::LogKnownError)
+            return finding.say(entry.past, entry.past.many ? finding.count() : -1);
         if (why.isEmpty())
             return pastOfPart(finding, *part, isOfSome);
         return isOfSome ? finding.say({QT_TRANSLATE_NOOP("Wording", "{why} (seen on {nodes})")}, {{"why", why}}) : why;
@@ -96,17 +117,26 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the certificate of {nodes} had expired")});
     if (incident.code == Code::UpgradeHeld && finding.has(u"version"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the upgrade to {version} was put on hold")});
+    if (const QString seen = isLogged ? QString() : pastOnMachine(finding); !seen.isEmpty())
+        return seen;
     if (incident.code == Code::NodeUnreachable && !isLogged && !targets.empty() && !isSeenDown(incident.evidence))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "no answer from {nodes}")});
     if (incident.code == Code::ProbeFailed && finding.has(u"activity"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the login page gave {got} on {nodes}")});
     if (finding.has(u"blocked"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the proxy could not connect to {blocked}")});
+    if (incident.code == Code::ProxyMisconfigured && finding.has(u"refusal"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "nginx itself turned requests away")});
+    if (incident.code == Code::ProxyMisconfigured && finding.has(u"setting"))
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "the proxy's setting {setting} was wrong")});
     if (finding.has(u"ledTo"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the public name led to {leadsTo} instead of {ledTo}")});
     if (entry.past.one && (!targets.empty() || !QByteArray(entry.past.one).contains("{nodes}")))
         return finding.say(entry.past, entry.past.many ? finding.count() : -1);
-    return isOfActivity(incident.code) ? QString() : entry.sentence.of(finding);
+    const QJsonValue log = incident.evidence[u"log"];
+    return isOfActivity(incident.code)
+               ? Wording::plain(log[u"known"].isString() ? log[u"innermost"].toString() : QString(), 80)
+               : entry.sentence.of(finding);
 }
 
 /// `loss` and `cause` are clauses, and not empty.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/UsersModel.h"
 
+#include "diagnosis/UserImpact.h"
 #include "health/state/SiteShape.h"
 #include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
@@ -116,7 +117,7 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
         ClusterState seen = *state;
         seen.findings = stableOf(*state).findings;
         seen.stable.reset();
-        m_activities = activitiesOf(clusters.isRecorded() ? seen : *state);
+        m_activities = feltActivitiesOf(clusters.isRecorded() ? seen : *state);
         m_lacksLogs = !clusters.isRecorded() && std::ranges::any_of(state->targets, [](const TargetStatePtr &each) {
             return each->settings.isNode() && each->facts.reachability.isLive() &&
                    (each->facts.log.status == LogFact::Status::NoAccess ||

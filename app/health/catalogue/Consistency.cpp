@@ -156,18 +156,21 @@ public:
         const Groups groups(s, u"hashes");
         const Argument count{"count", s.phrases().number(groups.commonCount())};
         if (!groups.common())
-            return s.say(
-                {QT_TR_NOOP("{nodes} have different client configurations{cut}, so browsers reload again and again")});
+            return s.say({QT_TR_NOOP(
+                "{nodes} have different client configurations{cut}, so browsers may reload again and again")});
         if (groups.isEveryone())
-            return s.say({QT_TR_N_NOOP("{nodes} has another client configuration than the other {count}{cut}, so "
-                                       "browsers reload again and again"),
-                          "{nodes} have another client configuration than the other {count}{cut}, so browsers reload "
-                          "again and again"},
-                         {count});
+            return s.say(
+                {QT_TR_N_NOOP("{nodes} has another client configuration than the other {count}{cut}, so "
+                              "browsers may reload again and again"),
+                 "{nodes} have another client configuration than the other {count}{cut}, so browsers may reload "
+                 "again and again"},
+                {count});
         return s.say(
-            {QT_TR_N_NOOP("{nodes} has another client configuration than {count} others{cut}, so browsers reload again "
-                          "and again"),
-             "{nodes} have another client configuration than {count} others{cut}, so browsers reload again and again"},
+            {QT_TR_N_NOOP(
+                 "{nodes} has another client configuration than {count} others{cut}, so browsers may reload again "
+                 "and again"),
+             "{nodes} have another client configuration than {count} others{cut}, so browsers may reload again and "
+             "again"},
             {count});
     }
 

@@ -23,6 +23,6 @@ QJsonObject firstFittingRow(const QJsonArray &rows, const QJsonObject &values);
 /// The row for the state of the node's service. It has an `id` if that state is a cause.
 QJsonObject serviceStateRow(const TargetSettings &node, const QJsonObject &values);
 /// The source text for such an `id`; empty if it is unknown.
-QByteArray serviceStateMeaning(const QString &id);
+QByteArray serviceStateMeaning(const QString &id, bool isPast = false);
 
 } // namespace rollcall

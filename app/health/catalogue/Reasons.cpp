@@ -47,7 +47,7 @@ QString withAttempts(const FindingText &subject, const QString &clause, const QS
 
 bool isSeenDown(const QJsonObject &evidence)
 {
-    if (evidence.contains(u"hostCause"))
+    if (evidence.contains(u"hostCause") || evidence.contains(u"mayServe"))
         return !evidence.contains(u"mayServe");
     return !evidence.contains(u"answersOn") && evidence[u"kind"].toString(u"refused"_s) == u"refused";
 }

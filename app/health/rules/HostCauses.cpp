@@ -42,8 +42,11 @@ void addHostCauses(const RuleInput &input, Findings &findings)
             continue;
         const TargetInput &node = input.target(finding.targets.front());
         const QJsonObject seen = node.facts->inspected[u"host"].toObject();
-        if (seen.isEmpty())
+        if (seen.isEmpty()) {
+            if (!node.settings->ssh.isEmpty()) // a look at its machine will tell
+                finding.evidence.insert(u"mayServe", true);
             continue;
+        }
         const bool hasLivePeer = std::ranges::any_of(input.peers, [](const auto &live) { return !live.empty(); });
         const QJsonObject values = hostValues(*node.settings, seen, finding, hasLivePeer);
         const QJsonObject row = serviceStateRow(*node.settings, values);

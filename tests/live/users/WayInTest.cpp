@@ -87,6 +87,19 @@ TEST(WayIn, APageThatOnlyTheProxyLacksIsAFaultIfItLoadedBefore)
     EXPECT_EQ(site.check()[u"state"].toString(), u"ok"_s) << "it may be hidden on purpose";
 }
 
+TEST(WayIn, ReadingAndPostingFailWhileTheServiceIsAwayThoughNobodyTries)
+{
+    UsedSite site(UsedSite::Small);
+    site.users->avoided = {u"read"_s, u"post"_s, u"login"_s, u"upload"_s};
+    site.set(u"node-crash:all"_s, true);
+    QStringList failing;
+    for (const QJsonValue row : site.check().value(u"impact")[u"activities"].toArray()) {
+        if (row[u"state"] == "failing"_L1)
+            failing << row[u"id"].toString();
+    }
+    EXPECT_EQ(failing.join(u' ').toStdString(), "read post");
+}
+
 TEST(WayIn, ARejectedCertificateIsAnOutageOnlyIfUsersStop)
 {
     for (const bool doUsersStop : {true, false}) {

@@ -249,7 +249,8 @@ TEST(Advice, TakesNoNodeOutIfTheFileStoreFailsForAll)
                    {}};
     EXPECT_TRUE(firstOf(stepsOf(u"mattermost"_s, failed, file)).text.startsWith(u"Take app1 out"));
     failed.targets.push_back(TargetId{1});
-    EXPECT_TRUE(firstOf(stepsOf(u"mattermost"_s, failed, file)).text.startsWith(u"No node reaches the file store"));
+    EXPECT_TRUE(
+        firstOf(stepsOf(u"mattermost"_s, failed, file)).text.startsWith(u"The file store fails for every node"));
 }
 
 TEST(Advice, NeedsNoShellOnTheDatabaseOfACloud)
