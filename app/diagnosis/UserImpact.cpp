@@ -423,12 +423,13 @@ private:
 
 std::vector<ActivityState> withOutage(std::vector<ActivityState> activities, const UserImpact &impact)
 {
+    if (impact.level != ImpactLevel::Outage || impact.lacking != UserOutcome::Service)
+        return activities;
     for (ActivityState &each : activities) {
-        if (impact.level != ImpactLevel::Outage || impact.lacking != UserOutcome::Service || !each.type->isOutage ||
-            each.level == ActivityState::Level::Failing)
+        if (each.level == ActivityState::Level::Failing)
             continue;
-        each.level = ActivityState::Level::Failing;
-        each.state = State::Critical;
+        each.level = each.type->isOutage ? ActivityState::Level::Failing : ActivityState::Level::Unknown;
+        each.state = each.type->isOutage ? State::Critical : State::Unknown;
         each.failedShare = each.meanMs = std::nullopt; // they are from before
     }
     return activities;

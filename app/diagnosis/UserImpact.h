@@ -33,7 +33,8 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording = {});
 /// The same for one problem of its stable state alone.
 UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});
-/// Like activitiesOf(), but while the whole service is away, those that all users need fail without any attempt.
+/// Like activitiesOf(), but while the whole service is away, those that all users need fail without any attempt,
+/// and no other is known to work.
 std::vector<ActivityState> feltActivitiesOf(const ClusterState &state);
 /// Whether our requests to the public address fail while users' go on, so that the fault is on our own way there.
 bool isOnlyOwnWayBroken(const ClusterState &state);

@@ -53,7 +53,9 @@ bool isDuring(const Incident &incident, const UserOutcome &outcome, qint64 inter
         const Activity *activity = activityNamed(each.subject);
         const bool isItsStart =
             outcome.subject == UserOutcome::Other && activity && activity->row.contains(u"onlyRuns");
-        if (each.subject.isEmpty() ||
+        // No node counts the requests that do not reach it.
+        const bool isUnseen = each.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::Metrics;
+        if (each.subject.isEmpty() || isUnseen ||
             (each.subject != outcome.subject && !isItsStart && !FailureRun{.subject = each.subject}.isVital()))
             continue;
         hasBegun |= each.span.from < outcome.to + interval;

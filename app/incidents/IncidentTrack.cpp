@@ -31,14 +31,17 @@ QDateTime utcAt(qint64 ms)
     return QDateTime::fromMSecsSinceEpoch(ms, Utc);
 }
 
-QJsonObject causeOnMachine(const QJsonObject &evidence)
+/// Empty for several targets, which may each have their own.
+QJsonObject causeOnMachine(const QJsonObject &evidence, const QStringList &targets)
 {
-    QJsonObject cause;
     const bool isKnown =
         evidence.contains(u"daemon") ||
         (evidence.contains(u"hostCause") && !serviceStateMeaning(evidence[u"hostCause"].toString(), true).isEmpty());
+    if (!isKnown || targets.size() != 1)
+        return {};
+    QJsonObject cause{{u"target"_s, targets.front()}};
     for (const QStringView key : {u"hostCause", u"link", u"daemon", u"runs"}) {
-        if (isKnown && evidence.contains(key))
+        if (evidence.contains(key))
             cause.insert(key, evidence[key]);
     }
     return cause;
@@ -55,7 +58,7 @@ void describe(Incident &incident, const ClusterState &state, Finding finding)
     // So does what a look at the machine first showed, since mending it may take a restart.
     if (incident.code == finding.code && incident.evidence.contains(FirstCauseKey))
         finding.evidence.insert(FirstCauseKey, incident.evidence.value(FirstCauseKey));
-    else if (const QJsonObject cause = causeOnMachine(finding.evidence); !cause.isEmpty())
+    else if (const QJsonObject cause = causeOnMachine(finding.evidence, targets); !cause.isEmpty())
         finding.evidence.insert(FirstCauseKey, cause);
     if (finding.code == Code::UpgradeHeld) // the incident keeps saying what was worse
         finding.evidence.remove(u"checking");

@@ -70,7 +70,7 @@ QString pastOnMachine(const FindingText &finding)
     if (const QByteArray past =
             seen[u"hostCause"].isString() ? serviceStateMeaning(seen[u"hostCause"].toString(), true) : QByteArray();
         !past.isEmpty())
-        return finding.say({past.constData()});
+        return finding.say({past.constData()}, {{"nodes", Wording::plain(seen[u"target"].toString(), 64)}});
     if (!seen[u"daemon"].isString())
         return {};
     return finding.say({seen[u"link"] == "connection"_L1
@@ -99,6 +99,13 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
     const Entry &entry = entryOf(isLogged ? logged->code : incident.code);
     const FindingText finding(phrases, stored.finding, targets, 3);
     const PartKind *part = partNamed(incident.problem[u"parts"][0].toString(u"?"_s));
+    QJsonValue log = incident.evidence[u"log"];
+    for (const Incident &each : incident.effects) { // it may have begun with the errors of those requests
+        if (log.isUndefined() && each.code == Code::LogRepeatedError && each.evidence.contains(u"onlyRoutes"))
+            log = each.evidence;
+    }
+    const QString words =
+        log[u"known"].isString() ? Wording::plain(log[u"innermost"].toString().section(u": "_s, -1), 80) : QString();
     const bool isRepeated = incident.code == Code::LogRepeatedError;
     if (part &&
         (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh || isOfActivity(incident.code) ||
@@ -108,7 +115,7 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
         if (why.isEmpty() && isLogged && logged->code != Code::LogKnownError)
             return finding.say(entry.past, entry.past.many ? finding.count() : -1);
         if (why.isEmpty())
-            return pastOfPart(finding, *part, isOfSome);
+            return pastOfPart(finding, *part, isOfSome) + (words.isEmpty() ? words : u" (%1)"_s.arg(words));
         return isOfSome ? finding.say({QT_TRANSLATE_NOOP("Wording", "{why} (seen on {nodes})")}, {{"why", why}}) : why;
     }
     if (isRepeated && followsLoss && finding.has(u"innermost"))
@@ -133,10 +140,7 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the public name led to {leadsTo} instead of {ledTo}")});
     if (entry.past.one && (!targets.empty() || !QByteArray(entry.past.one).contains("{nodes}")))
         return finding.say(entry.past, entry.past.many ? finding.count() : -1);
-    const QJsonValue log = incident.evidence[u"log"];
-    return isOfActivity(incident.code)
-               ? Wording::plain(log[u"known"].isString() ? log[u"innermost"].toString() : QString(), 80)
-               : entry.sentence.of(finding);
+    return isOfActivity(incident.code) ? words : entry.sentence.of(finding);
 }
 
 /// `loss` and `cause` are clauses, and not empty.

@@ -43,7 +43,7 @@ void addHostCauses(const RuleInput &input, Findings &findings)
         const TargetInput &node = input.target(finding.targets.front());
         const QJsonObject seen = node.facts->inspected[u"host"].toObject();
         if (seen.isEmpty()) {
-            if (!node.settings->ssh.isEmpty()) // a look at its machine will tell
+            if (!node.settings->ssh.isEmpty() && input.rules().investigate) // a look at its machine will tell
                 finding.evidence.insert(u"mayServe", true);
             continue;
         }

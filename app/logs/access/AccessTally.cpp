@@ -103,7 +103,7 @@ bool AccessTally::isOfLastingRun(const AccessEntry &entry, std::size_t client)
         return false;
     const quint16 route = LogRoute{entry.method, entry.path}.id();
     if (entry.isGivenUp || route <= LogRoute::Incidental || (!isError && entry.status >= 400) ||
-        (!m_runs.contains(route) && (!isError || !m_clients.contains(client))))
+        (!m_runs.contains(route) && (!isError || !(m_clients.contains(client) || m_clients.isEmpty()))))
         return false;
     if (m_runs.size() >= MostRuns && !m_runs.contains(route))
         m_runs.erase(std::ranges::min_element(std::as_const(m_runs), {}, &Run::last));
@@ -115,11 +115,13 @@ bool AccessTally::isOfLastingRun(const AccessEntry &entry, std::size_t client)
             m_runs.remove(route);
         return counts;
     }
-    if (entry.at - std::exchange(run.last, entry.at) > FailureMemory || run.errors == 0)
+    const qint64 pause = entry.at - std::exchange(run.last, entry.at);
+    run.steadyFrom = pause > 60'000 || run.errors == 0 ? entry.at : run.steadyFrom;
+    if (pause > FailureMemory || run.errors == 0)
         std::tie(run.first, run.errors) = std::tuple(entry.at, 0);
     const bool lasts = ++run.errors >= FewestErrors && entry.at - run.first >= 30'000;
     if (lasts && run.successesLeft <= 0) // its first errors were counted as those of no activity
-        roundAt(entry.at).failedFrom = std::max(run.first, entry.at - FailureMemory);
+        roundAt(entry.at).failedFrom = std::max(run.steadyFrom, entry.at - FailureMemory);
     run.successesLeft = lasts ? SuccessesAfter : run.successesLeft;
     return lasts;
 }
@@ -173,6 +175,8 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
     const bool isExpired = status == 401 && !tried.isPublic;
     if (isExpired && hasOnlyItsSessionExpired(client))
         return;
+    if (status >= 502 && status <= 504 && !tried.activity->row.contains(u"onlyRuns")) // then no route is to blame
+        m_runs.removeIf([](const auto &each) { return each.value().successesLeft <= 0; });
     AccessRound &round = roundAt(entry.at);
     round.failedFrom = round.failedFrom > 0 || isRefused ? round.failedFrom : entry.at;
     round.servedFrom = isOfSilentNode(status) ? 0 : round.servedFrom;

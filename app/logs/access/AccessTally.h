@@ -43,6 +43,7 @@ private:
     struct Run
     {
         qint64 first = 0, last = 0;
+        qint64 steadyFrom = 0; ///< since when they have come at least once a minute
         int errors = 0;
         int successesLeft = 0; ///< to be counted
     };

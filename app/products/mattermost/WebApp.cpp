@@ -18,7 +18,8 @@ Observation readPage(const Answer &answer)
     const bool isFromNode = !http->header(VersionHeader).isEmpty();
     const bool isMissing =
         http->status == 404 && (isFromNode ? !http->body.startsWith('{') : common::looksLikeHtml(*http));
-    const bool isBroken = isMissing || http->status == 500 || (http->status > 500 && isFromNode);
+    const bool isUnreadable = http->status == 403 && isFromNode && http->body.startsWith("403 Forbidden");
+    const bool isBroken = isMissing || isUnreadable || http->status == 500 || (http->status > 500 && isFromNode);
     if (!isBroken && (http->status != 200 || !common::looksLikeHtml(*http))) {
         observation.outcome.kind = Outcome::Kind::Absent;
         observation.outcome.detail = u"HTTP %1"_s.arg(http->status);

@@ -124,11 +124,11 @@ Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<Upt
     if (readsAll) {
         m_settledUntil = 0;
         // Laid over the stored times, harm that was moved would count twice.
-        std::erase_if(m_settled, [this, &watched](const UptimeSpan &own) {
-            return own.from < m_sortedUntil && std::ranges::any_of(watched.value(), [&own](const UptimeSpan &each) {
-                       return each.from < own.to && own.from < each.to;
-                   });
-        });
+        auto gaps = unwatchedWithin(watched.value(), 0, m_sortedUntil);
+        gaps.emplace_back(m_sortedUntil, LatestUtc);
+        const std::vector<UptimeSpan> own = std::exchange(m_settled, {});
+        for (const auto &[begin, end] : gaps)
+            std::ranges::move(spansWithin(own, begin, end), std::back_inserter(m_settled));
     }
     spans.insert(spans.end(), watched.value().begin(), watched.value().end());
     QSet<qint64> missing = std::exchange(m_storedOpen, {});

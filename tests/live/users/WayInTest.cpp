@@ -43,11 +43,12 @@ void withoutLoopback(QJsonObject &file)
 
 TEST(WayIn, AWebAppThatDoesNotLoadIsNoticedWithoutAnyUserOrCanary)
 {
-    for (const int status : {404, 500}) {
+    for (const int status : {403, 404, 500}) {
         UsedSite site(UsedSite::Quiet);
         site.intercept = [status](const HttpRequest &request) {
-            return request.url.path() == u"/login" ? FakeHttp::answer(status, "gone", "X-Version-Id: 1\r\n")
-                                                   : UsedSite::Answer();
+            return request.url.path() == u"/login"
+                       ? FakeHttp::answer(status, status == 403 ? "403 Forbidden\n" : "gone", "X-Version-Id: 1\r\n")
+                       : UsedSite::Answer();
         };
         site.run(100s);
         ASSERT_EQ(site.openAlerts().size(), 1);
@@ -94,6 +95,7 @@ TEST(WayIn, ReadingAndPostingFailWhileTheServiceIsAwayThoughNobodyTries)
     site.set(u"node-crash:all"_s, true);
     QStringList failing;
     for (const QJsonValue row : site.check().value(u"impact")[u"activities"].toArray()) {
+        EXPECT_NE(row[u"state"], "ok"_L1);
         if (row[u"state"] == "failing"_L1)
             failing << row[u"id"].toString();
     }

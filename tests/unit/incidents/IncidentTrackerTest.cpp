@@ -170,6 +170,14 @@ TEST_F(IncidentTrackerTest, ADeadProxyIsOneIncident)
     EXPECT_EQ(std::count_if(open.begin(), open.end(), [](const Incident &each) { return each.isRoot(); }), 1);
 }
 
+TEST_F(IncidentTrackerTest, KeepsWhatTheMachineFirstShowed)
+{
+    for (int s = 0; const QString &cause : {u"young"_s, u"other-address"_s, u"no-process"_s, u"hangs"_s})
+        at(s += 15, {finding(Code::NodeUnreachable, {1}, {{u"hostCause"_s, cause}})});
+    EXPECT_EQ(book.open().at(0).evidence.value(u"firstCause"),
+              QJsonObject({{u"target"_s, u"app2"_s}, {u"hostCause"_s, u"other-address"_s}}));
+}
+
 TEST_F(IncidentTrackerTest, ASplitIsOneIncidentWithItsPartsUnderIt)
 {
     const std::vector<Finding> findings{finding(Code::ClusterAlone, {2}),

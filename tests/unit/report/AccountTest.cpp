@@ -10,6 +10,7 @@
 #include "incidents/IncidentTracker.h"
 #include "report/IncidentReport.h"
 #include "report/IncidentSource.h"
+#include "report/IncidentWording.h"
 #include "support/Places.h"
 #include "support/RecordingMaker.h"
 #include "watch/replay/Replay.h"
@@ -44,6 +45,28 @@ const IncidentSource &realLock()
     static const IncidentSource source =
         IncidentSource::ofRecording(test::dataPath(u"mattermost/posts-locked.recording"_s)).value();
     return source;
+}
+
+TEST(Account, ATitleKeepsTheCause)
+{
+    const auto titleOf = [](Code code, const QStringList &targets, const char *evidence) {
+        IncidentCase over;
+        over.incident.code = code;
+        over.incident.targets = targets;
+        over.incident.evidence = QJsonDocument::fromJson(evidence).object();
+        over.incident.openedAt = over.incident.closedAt = QDateTime::fromSecsSinceEpoch(1'800'000'000);
+        return incidentTitle(over, Wording()).toStdString();
+    };
+    EXPECT_EQ(titleOf(Code::NodeUnreachable, {u"app1"_s, u"app2"_s},
+                      R"({"firstCause":{"target":"app2","hostCause":"memory"}})"),
+              "app2 ran out of memory");
+    EXPECT_EQ(titleOf(Code::ProxyUnreachable, {u"proxy"_s}, R"({"firstCause":{"link":"connection","daemon":"nginx"}})"),
+              "Connections did not get to nginx");
+    EXPECT_THAT(
+        titleOf(
+            Code::ActivityFailing, {u"app1"_s},
+            R"({"activity":"other-requests","log":{"known":"privilege","innermost":"pq: permission denied for table reactions"}})"),
+        testing::EndsWith(": permission denied for table reactions"));
 }
 
 TEST(Account, ARealLockIsToldInThePastWithTheTotalOfTheNodesCounters)

@@ -257,6 +257,37 @@ TEST(AccessLogOfGitLab, CountsRunnersAndGraphQl)
     }
 }
 
+TEST(OtherRoutes, CountForEveryProduct)
+{
+    for (const auto &[product, id] :
+         {std::pair(u"portus"_s, "other-portus"), {u"wso2-apim"_s, "other-apim"}, {u"wso2-mi"_s, "other-mi"}}) {
+        ClusterFile file;
+        file.product = product;
+        LoggedSite site{.tally = AccessTally(file), .ledger = {}};
+        for (int i = 0; i < 10; ++i) {
+            site.request(1, "GET /shop/orders", 500);
+            site.read();
+        }
+        EXPECT_EQ(site.read(), id);
+    }
+}
+
+TEST(OtherRoutes, AreNotDatedByAnEarlierError)
+{
+    for (const auto &[pause, status] : {std::pair(30s, 502), {300s, 200}}) {
+        LoggedSite site;
+        site.now = 1h;
+        site.request(1, LoggedSite::Read, 200);
+        site.request(1, "POST /api/v4/reactions", 502);
+        site.request(1, LoggedSite::Read, status);
+        site.read();
+        const Milliseconds began = site.now += pause;
+        for (; site.now <= began + 40s; site.now += 5s)
+            site.request(1, "POST /api/v4/reactions", 500);
+        EXPECT_EQ(AccessRound::allIn(site.tally.take()).at(status == 502 ? 1 : 0).failedFrom, began.count());
+    }
+}
+
 TEST(OtherRoutes, OnlyServerErrorsThatLastOnOneRouteAreAFault)
 {
     LoggedSite site;
