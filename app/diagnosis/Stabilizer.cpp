@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Stabilizer.h"
 
-#include "app/health/activities/ActivityCauses.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/OpenQuestions.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/Healthy.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartSubject.h"
 #include "health/rules/Starvation.h"

@@ -60,6 +60,7 @@ LogQuotes::LogQuotes(const LogIndex &index) : m_index(index), m_texts(index)
 std::vector<std::pair<ServerQuote, quint32>> LogQuotes::ranked(const std::vector<Counted> &groups)
 {
     std::vector<std::pair<ServerQuote, quint32>> all;
+    all.reserve(groups.size());
     for (const auto &[count, row] : groups)
         all.emplace_back(ServerQuote{.text = {}, .count = count, .isMinor = count == 0 || isMinorError(m_index[row])},
                          row);

@@ -79,6 +79,7 @@ QStringList LogGroup::names(const LogIndex &index) const
 QByteArrayList textsOf(const LogIndex &index, const std::vector<LogGroup> &groups)
 {
     std::vector<std::pair<quint32, std::size_t>> byPlace;
+    byPlace.reserve(groups.size());
     for (const LogGroup &group : groups)
         byPlace.emplace_back(index.order[group.example], byPlace.size());
     std::ranges::stable_sort(byPlace);

@@ -3,6 +3,7 @@
 #include "health/rules/ActivityRules.h"
 
 #include "cluster/Roles.h"
+#include "cluster/RuleSettings.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityStates.h"
 #include "health/activities/Doubts.h"
