@@ -410,6 +410,13 @@ void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
 {
     Incident &now = track.incident;
     const auto note = [&](ChangeKind kind) { m_changes.push_back({kind, now, !now.obstacle.isEmpty()}); };
+    // One that comes and goes may stay open for weeks, but what it explained each time is over with that time.
+    if (now.isOpen() && now.isFlapping && !now.isOngoing()) {
+        for (Incident &each : std::exchange(track.absorbed, {})) {
+            each.closedAt = std::max(each.openedAt, now.course.back().at);
+            m_changes.push_back({ChangeKind::Closed, std::move(each)});
+        }
+    }
     if (!now.isOpen()) {
         note(ChangeKind::Closed);
         for (const Incident &each : track.absorbed)

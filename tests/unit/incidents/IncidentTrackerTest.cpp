@@ -231,6 +231,23 @@ TEST_F(IncidentTrackerTest, WhatComesAndGoesFlapsAndIsToldOnce)
     EXPECT_TRUE(book.open().empty());
 }
 
+TEST_F(IncidentTrackerTest, WhatComesAndGoesDoesNotCollectTheIncidentsThatItExplained)
+{
+    const Finding effect = finding(Code::ErrorsHigh, {0, 1, 2}, {{u"share"_s, 0.9}}),
+                  cause = finding(Code::ComponentFailed, {0, 1, 2}, {{u"component"_s, u"database"_s}});
+    for (int s = 0; s < 6000; s += 15) {
+        std::vector<Finding> findings;
+        if (s % 600 >= 60 && s % 600 < 120)
+            findings.push_back(cause);
+        if (s % 600 < 120 && s >= 1800)
+            findings.push_back(effect);
+        at(s, findings);
+    }
+    EXPECT_GE(std::ranges::count(all, Kind::Folded, &IncidentChange::kind), 3);
+    ASSERT_EQ(book.open().size(), 1U);
+    EXPECT_TRUE(book.open()[0].isFlapping);
+}
+
 TEST_F(IncidentTrackerTest, AnAcknowledgementNeedsAReasonHasAnEndAndFallsWhenItGetsWorse)
 {
     Finding certificate = finding(Code::TlsExpires, {0});
