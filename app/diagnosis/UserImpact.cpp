@@ -497,7 +497,7 @@ UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const
                   [ids = problem.activities(), isHeld = problem.find(Code::UpgradeHeld)](const ActivityState &each) {
                       return each.level > ActivityState::Level::Ok && !ids.contains(each.type->id) && !isHeld;
                   });
-    impact.activities = toJson(activities);
+    impact.activities = toJson(withOutage(std::move(activities), impact));
     return impact;
 }
 

@@ -80,6 +80,12 @@ Evaluator::Evaluator(const Evaluator &other) : Evaluator(other.m->file, other.m-
 
 Evaluator::~Evaluator() = default;
 
+static bool doesPageFail(const TargetFacts &facts)
+{
+    const auto page = facts.expectations.find(QStringLiteral("page"));
+    return page != facts.expectations.end() && page->second.value.level != ExpectationFact::Level::Holds;
+}
+
 void Evaluator::observe(const Observation &observation)
 {
     const TargetId id = observation.spec->target;
@@ -108,8 +114,12 @@ void Evaluator::observe(const Observation &observation)
     TargetTracker &target = m->targets[id.index()];
     const std::optional<int> condition =
         target.facts.database ? std::optional(databaseCondition(target.facts)) : std::nullopt;
+    const bool didPageFail = m->file.isNode(id) && m->file.hasProxy() && doesPageFail(target.facts);
     const FoldResult result =
         target.fold(observation, m->settings[id.index()], FoldSettings{*m->file.rules, m->options.attempts});
+    if (TargetFacts *proxy = didPageFail ? &m->targets[m->file.proxyId().index()].facts : nullptr;
+        proxy && !doesPageFail(target.facts) && doesPageFail(*proxy))
+        proxy->expectations.erase(QStringLiteral("page")); // it had only passed on the node's fault
     // Any node may have answered through the proxy, whose own errors (502 to 504) are in no node's counters.
     if (m->file.isProxy(id) && observation.outcome.status >= 400 && observation.outcome.status <= 501) {
         for (TargetTracker &each : m->targets)

@@ -101,6 +101,25 @@ TEST_F(ProxyReading, ABlockedWayToANodeThatAnswersIsNamed)
     EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::Not(testing::HasSubstr("proxy")));
 }
 
+TEST(WebApp, IsNotBlamedOnTheProxyWhenTheNodeIsFirstSeenToRecover)
+{
+    Bench bench(1, true);
+    const auto page = [&bench](int node, bool loads) {
+        ExpectationFact fact;
+        fact.name = u"page"_s;
+        fact.level = loads ? ExpectationFact::Level::Holds : ExpectationFact::Level::Critical;
+        bench.elapsed += std::chrono::seconds(30);
+        bench.ping(0);
+        bench.ping(1);
+        bench.answer(node, u"page"_s, {fact});
+        return std::ranges::count(bench.state()->findings, Code::ProbeFailed, &Finding::code);
+    };
+    page(1, false);
+    EXPECT_EQ(page(0, false), 1);
+    EXPECT_EQ(page(1, true), 0);
+    EXPECT_EQ(page(0, false), 1) << "now it is the proxy's";
+}
+
 TEST(PublicName, LeadsElsewhereOnlyIfThatAddressNeverServed)
 {
     const auto movedFrom = [](std::initializer_list<int> served, int failing) {
