@@ -236,6 +236,16 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
                                 {{u"activity"_s, row[u"id"]}},
                                 of.end()});
     }
+    // The first reading of an outage also has the successes from before it.
+    qint64 away = 0;
+    for (const Harm &harm : of.incident.harms) {
+        if (harm.subject == UserOutcome::Service && harm.span.level == UptimeSpan::Level::Outage)
+            away += harm.span.to - harm.span.from;
+    }
+    for (Finding &each : findings) {
+        if (away > 0 && away > 500 * of.incident.feltSeconds())
+            each.evidence[u"most"] = true;
+    }
     QStringList losses;
     while (const Finding *loss = leadingLoss({&findings})) {
         losses << (of.isOngoing() ? activityLoss(phrases, *loss) : pastLoss(phrases, *loss));

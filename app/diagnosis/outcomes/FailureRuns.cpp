@@ -47,9 +47,11 @@ void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qi
         const bool isNext = outcome.from - known.last.to < interval / 2;
         qint64 from =
             isMost ? outcome.to - failingTimeOf(outcome) - (isNext ? failingTimeOf(known.last) : 0) : outcome.from;
-        // The log has the very second, unless the failures began in its last reading.
-        if (outcome.failedFrom > 0 && !(isNext && known.last.lost() > 0))
-            from = outcome.failedFrom;
+        // The log has the very second, which may be in its last reading.
+        const bool goesOn = isNext && known.last.lost() > 0;
+        if (const qint64 logged = goesOn ? known.last.failedFrom : outcome.failedFrom;
+            logged > 0 && (!goesOn || outcome.worked == 0))
+            from = logged;
         from = std::clamp(known.workedAt, from - outcome.waited, from);
         const qint64 doubtFrom = known.workedAt > 0 ? std::clamp(known.workedAt, from - LongestLull, from) : from;
         // Users may have met an outage of the service before our next request did.
@@ -57,6 +59,8 @@ void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qi
             if (outcome.subject == UserOutcome::Service && !each.isOuter && each.isOpen() && each.from >= doubtFrom)
                 from = std::min(from, each.from);
         }
+        if (outcome.subject == UserOutcome::Service && m_turnedAwayFrom >= std::max<qint64>(1, doubtFrom))
+            from = std::min(from, m_turnedAwayFrom);
         run =
             &m_runs.emplace_back(FailureRun{++m_lastId, outcome.subject, isOuter, isMost, doubtFrom, from, doubtFrom});
         if (outcome.worked > 0)
@@ -102,6 +106,8 @@ void FailureRuns::succeed(const UserOutcome &outcome, bool isOuter, qint64 inter
 qint64 FailureRuns::addToOutage(const UserOutcome &logged, qint64 interval)
 {
     FailureRun *run = newest(UserOutcome::Service, true);
+    if (logged.worked > 0 || m_turnedAwayFrom == 0)
+        m_turnedAwayFrom = logged.worked > 0 ? 0 : logged.from;
     if (!run || (!run->isOpen() && run->endedAt <= logged.from - interval))
         return 0;
     if (logged.lost() > 0 && run->isOpen())
@@ -122,8 +128,13 @@ void FailureRuns::excuse(qint64 interval)
     if (!outage || outage->isOpen() || outage->endedAt == outage->doubtFrom)
         return;
     for (FailureRun &each : m_runs) {
-        if (each.subject != outage->subject && each.from >= outage->from - 2 * interval)
-            each.excusedAt = each.failedAt <= outage->endedAt ? outage->endedAt : 0;
+        if (each.subject == outage->subject || each.from < outage->from - 2 * interval)
+            continue;
+        each.excusedAt = each.failedAt <= outage->endedAt ? outage->endedAt : 0;
+        // Its own end is only estimated, from the share that failed in its last reading.
+        if (each.excusedAt > each.from && outage->servedAt > 0 && each.to == each.endedAt &&
+            each.to - each.excusedAt < interval)
+            each.to = each.endedAt = std::min(each.to, each.excusedAt);
     }
 }
 

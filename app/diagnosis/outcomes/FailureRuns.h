@@ -66,6 +66,7 @@ private:
     std::vector<FailureRun> m_runs;
     std::map<QString, Subject> m_subjects;
     qint64 m_lastId = 0;
+    qint64 m_turnedAwayFrom = 0; ///< since when the access log has had no node for users; 0: it has had one
 };
 
 } // namespace rollcall

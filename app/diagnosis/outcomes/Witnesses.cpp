@@ -175,7 +175,10 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
         // Attempts come evenly, and those that worked came first unless the round saw the outage end.
         const qint64 begin = utcMsOf(state, from);
         const double spared = round.servedFrom ? 0 : worked / (worked + turnedAway);
-        const qint64 first = failedFrom > 0 ? failedFrom : begin + qint64(spared * double(until - begin));
+        qint64 first = failedFrom > 0 ? failedFrom : begin + qint64(spared * double(until - begin));
+        // The last reading may have ended with them, before our own request failed.
+        if (before && before->failedFrom && !before->servedFrom && worked == 0)
+            first = std::min(first, utcMsOf(state, std::max(before->from, *before->failedFrom)));
         m_outcomes.push_back({UserOutcome::Service, witness, first, until, 0, turnedAway});
     }
     if (round.servedFrom)

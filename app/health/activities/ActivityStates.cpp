@@ -146,7 +146,8 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         }
         const bool holds = seen->second.value.level == ExpectationFact::Level::Holds;
         (holds ? hasPassed : hasFailed) = true;
-        workedAt = std::max(workedAt, holds ? std::optional(seen->second.at) : std::nullopt);
+        if (holds && state.targets[i]->settings.isProxy == state.file->hasProxy())
+            workedAt = std::max(workedAt, std::optional(seen->second.at));
     }
     if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes && state.state != State::Critical &&
         !state.isOffline && !state.isPaused)

@@ -281,6 +281,8 @@ QString AdviceContext::value(QStringView name) const
         return own;
     if (name == u"peer")
         return m_peer.name.isEmpty() ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "this computer")}) : m_peer.name;
+    if (name == u"blocked")
+        return m_phrases.list(evidence()[name].toVariant().toStringList());
     if (name == u"proxySocket")
         return file.proxy.values.value(u"socket"_s, Operations::ofProxy(file.proxy.kind).values.value(u"socket"_s));
     if (name == u"dbName")

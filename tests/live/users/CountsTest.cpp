@@ -94,30 +94,32 @@ TEST(CountedOnce, ARouteThatKeepsFailingCountsFromItsFirstError)
 
 TEST(CountedOnce, AnOutageAndTheGuidesGapEndWithTheFirstSuccessOfAUser)
 {
-    std::vector<double> gaps;
     for (const Milliseconds length : {63s, 70s}) {
         UsedSite site(UsedSite::Busy, 1, UsedSite::withAccessLog);
         const QString recording = site.path() + u".recording"_s;
-        qint64 mended = 0;
         {
             const VirtualCommand watch(site, site.http,
                                        {u"watch"_s, site.path(), u"--trust"_s, u"--record"_s, recording});
             site.run(40s);
             site.suffer(u"proxy-502"_s, length);
-            mended = site.now();
             site.run(1min);
         }
-        EXPECT_NEAR(double(timeIn(site.incidents().at(0)[u"lastSeenAt"]) - mended), 0, 2000);
+        const auto &log = site.users->log;
+        const auto first = std::ranges::find(log, false, &SimulatedUsers::Attempt::hasWorked);
+        const SimulatedUsers::Stretch truth{
+            first->at, std::ranges::find(first, log.end(), true, &SimulatedUsers::Attempt::hasWorked)->at};
+        const QJsonObject incident = site.incidents().at(0);
+        EXPECT_NEAR(double(timeIn(incident[u"openedAt"]) - truth.from), 0, 2000);
+        EXPECT_NEAR(double(timeIn(incident[u"lastSeenAt"]) - truth.to), 0, 2000) << "not at the next probe";
+        EXPECT_THAT(incident[u"title"].toString().toStdString(), Not(HasSubstr("Some")));
         const auto replay = Replay::open(recording);
         ImpactMeter meter;
         while (replay.value()->next().value())
             meter.observe(*replay.value()->state());
-        EXPECT_NEAR(gaps.emplace_back(meter.impact().longestGap.count()), double(length.count()),
-                    double(length.count()) / 10);
+        EXPECT_NEAR(double(meter.impact().longestGap.count()), double(truth.to - truth.from), 2000);
         const auto failed = double(site.users->failures());
         EXPECT_NEAR(double(meter.impact().failedOfUsers), failed, failed / 10);
     }
-    EXPECT_NEAR(gaps.at(1) - gaps.at(0), 7000, 2000) << "not at the next probe";
 }
 
 TEST(CountedOnce, AnAbandonedProcedureIsNamedInItsAlert)

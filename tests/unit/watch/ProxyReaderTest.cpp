@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/inspection/ProxyReader.h"
 #include "diagnosis/Diagnosis.h"
+#include "diagnosis/ProblemWording.h"
+#include "diagnosis/Report.h"
 #include "unit/audit/AuditScenario.h"
 
 using namespace Qt::StringLiterals;
@@ -97,6 +99,10 @@ TEST_F(ProxyReading, ABlockedWayToANodeThatAnswersIsNamed)
     seen.insert(u"way", readWay(*state(), dropped, dropped));
     bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, seen}});
     EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::StartsWith("The proxy cannot connect to app2"));
+    const ClusterStatePtr blocked = state();
+    const Problem problem = diagnosisOf(*blocked)->problems.at(0);
+    EXPECT_THAT(QJsonDocument(toJson(*blocked->file, problem, storyOf(*blocked, problem))).toJson().toStdString(),
+                testing::HasSubstr("between the proxy's machine and app2."));
     ways[2] = Way::Refuses;
     EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::Not(testing::HasSubstr("proxy")));
 }
