@@ -7,6 +7,8 @@
 #include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
 #include "ui/models/BundleSessions.h"
+#include "ui/models/GuideSessions.h"
+#include "ui/models/GuideWords.h"
 #include "ui/shell/Shell.h"
 
 #include <QApplication>
@@ -35,6 +37,21 @@ QString CloseQuestions::lossOnClosing(const OpenClusters &clusters, const std::v
     return {};
 }
 
+QString CloseQuestions::lossOfRuns(const std::vector<ClusterKey> &keys) const
+{
+    const GuideSessions *guide = m_window.home().parts().guide;
+    QStringList losses;
+    for (const ClusterKey key : keys) {
+        if (const QString command = guide ? guide->resumeCommand(key) : QString(); !command.isEmpty())
+            losses
+                << tr("Rollcall is running “%1”. If you close now, a command that is running finishes, but no further "
+                      "step begins. To go on later, open the cluster again, or run:")
+                       .arg(guide_words::text(guide->of(key)->state().plan->title))
+                << command;
+    }
+    return losses.join(u"\n\n");
+}
+
 void CloseQuestions::closeCluster()
 {
     if (m_parts.opened) {
@@ -49,7 +66,7 @@ void CloseQuestions::closeCluster()
             m_parts.clusters.close(key);
     };
     const auto file = m_parts.clusters.state(key)->file;
-    const QString loss = lossOnClosing(m_parts.clusters, {key});
+    const QString loss = QString(lossOfRuns({key}) + u"\n\n"_s + lossOnClosing(m_parts.clusters, {key})).trimmed();
     if (loss.isEmpty() && (file->environment != ClusterFile::Environment::Production || m_parts.clusters.isRecorded()))
         return close();
     m_parts.prompts.confirm(
@@ -74,7 +91,8 @@ QString CloseQuestions::lossOnQuitting() const
         if (!clusters.isRecorded() && (!file->extras->notify.empty() || file->extras->heartbeat))
             names << Wording::plain(file->name, 60);
     }
-    QString loss = lossOnClosing(clusters, clusters.keys());
+    QString loss =
+        QString(lossOfRuns(clusters.keys()) + u"\n\n"_s + lossOnClosing(clusters, clusters.keys())).trimmed();
     if (!names.isEmpty())
         loss +=
             u"\n\n"_s + tr("Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.")
@@ -102,7 +120,15 @@ void CloseQuestions::confirmQuit(const std::function<void()> &quit)
 /// Only the window's close button asks: a signal or a logout must not wait for an answer.
 bool CloseQuestions::eventFilter(QObject *, QEvent *event)
 {
-    if (event->type() != QEvent::Close || !event->spontaneous() || qApp->isSavingSession())
+    if (event->type() != QEvent::Close)
+        return false;
+    // Also if the program stays in the tray: nobody would expect a closed window to go on changing servers.
+    const bool asks = event->spontaneous() && !qApp->isSavingSession();
+    const bool hasRuns =
+        m_parts.guide && &m_window == &m_window.home() && !lossOfRuns(m_parts.clusters.keys()).isEmpty();
+    if (hasRuns && !asks)
+        m_parts.guide->endRuns();
+    if (!asks)
         return false;
     // The window of an opened file goes without asking, so the one with the clusters must not count on it.
     const auto staysOpen = [this](const QWidget *each) {
@@ -110,11 +136,22 @@ bool CloseQuestions::eventFilter(QObject *, QEvent *event)
         return other && other != &m_window && other->isVisible() &&
                (other->parts().opensClusters || !m_parts.opensClusters);
     };
-    if (!QApplication::quitOnLastWindowClosed() || std::ranges::any_of(QApplication::topLevelWidgets(), staysOpen) ||
-        lossOnQuitting().isEmpty())
+    const bool quits =
+        QApplication::quitOnLastWindowClosed() && std::ranges::none_of(QApplication::topLevelWidgets(), staysOpen);
+    if (quits ? lossOnQuitting().isEmpty() : !hasRuns)
         return false;
     event->ignore();
-    confirmQuit([this] { QTimer::singleShot(0, &m_window, &QWidget::close); });
+    const auto close = [this] { QTimer::singleShot(0, &m_window, &QWidget::close); };
+    if (quits)
+        confirmQuit(close);
+    else
+        m_parts.prompts.confirm(&m_window,
+                                {.title = tr("Close the window"),
+                                 .text = lossOfRuns(m_parts.clusters.keys()),
+                                 .confirm = tr("Close Window"),
+                                 .typed = {},
+                                 .refuse = tr("Keep Watching")},
+                                close);
     return true;
 }
 

@@ -26,6 +26,7 @@ protected:
 private:
     // For the question; empty if nothing would be lost.
     static QString lossOnClosing(const OpenClusters &clusters, const std::vector<ClusterKey> &keys);
+    QString lossOfRuns(const std::vector<ClusterKey> &keys) const;
     QString lossOnQuitting() const;
 
     MainWindow &m_window;

@@ -8,6 +8,7 @@
 #include "ui/theme/MonoFont.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -70,13 +71,15 @@ QTextEdit *sectionList(const std::vector<Prompts::Confirmation::Section> &sectio
         }
     }
     list->moveCursor(QTextCursor::Start);
-    constexpr int Width = 560;
+    const bool isLong = list->document()->characterCount() > 2000;
+    const int width =
+        isLong && parent->parentWidget() ? std::clamp(parent->parentWidget()->window()->width() - 80, 560, 800) : 560;
     constexpr int Highest = 320;
     // Measured on a copy, because the original has the width of a widget without a layout.
     const std::unique_ptr<QTextDocument> measured(list->document()->clone());
-    measured->setTextWidth(Width - 2 * list->frameWidth());
+    measured->setTextWidth(width - 2 * list->frameWidth());
     const int height = static_cast<int>(std::ceil(measured->size().height())) + 2 * list->frameWidth();
-    list->setMinimumWidth(Width);
+    list->setMinimumWidth(width);
     list->setFixedHeight(std::min(height, Highest));
     return list;
 }
@@ -154,7 +157,7 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
     QPushButton *refuse = question.refuse.isEmpty() ? buttons->addButton(QDialogButtonBox::Cancel)
                                                     : buttons->addButton(question.refuse, QDialogButtonBox::RejectRole);
     QPushButton *accept = buttons->addButton(question.confirm, QDialogButtonBox::AcceptRole);
-    if (!question.refuse.isEmpty() && question.typed.isEmpty()) {
+    if ((!question.refuse.isEmpty() || question.destroys) && question.typed.isEmpty()) {
         // Prevents users from agreeing by pressing a key without reading.
         accept->setAutoDefault(false);
         setButtonRole(accept, ButtonRole::Plain);
@@ -163,6 +166,20 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
     }
     if (question.destroys)
         setButtonRole(accept, ButtonRole::Destructive);
+    const auto update = [dialog, accept, typed = question.typed] {
+        const auto *field = dialog->findChild<QLineEdit *>();
+        accept->setEnabled((!field || field->text() == typed) &&
+                           std::ranges::all_of(dialog->findChildren<QCheckBox *>(), &QCheckBox::isChecked));
+    };
+    for (const QString &text : question.ticks) {
+        auto *tick = new QCheckBox(DialogPrompts::tr("Yes"), dialog);
+        tick->setAccessibleDescription(text);
+        auto *line = new QHBoxLayout;
+        line->addWidget(plainLabel(text, dialog), 1);
+        line->addWidget(tick);
+        qobject_cast<QBoxLayout *>(dialog->layout())->addLayout(line);
+        QObject::connect(tick, &QCheckBox::toggled, accept, update);
+    }
     if (!question.typed.isEmpty()) {
         auto *field = new QLineEdit(dialog);
         field->setAccessibleName(
@@ -172,10 +189,9 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
         dialog->layout()->addWidget(field);
         field->setFocus();
         accept->setDefault(true);
-        accept->setEnabled(false);
-        QObject::connect(field, &QLineEdit::textChanged, accept,
-                         [accept, typed = question.typed](const QString &text) { accept->setEnabled(text == typed); });
+        QObject::connect(field, &QLineEdit::textChanged, accept, update);
     }
+    update();
     dialog->layout()->addWidget(buttons);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
@@ -198,6 +214,13 @@ void DialogPrompts::askReason(QWidget *parent, const Confirmation &question, con
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     QPushButton *accept = buttons->addButton(question.confirm, QDialogButtonBox::AcceptRole);
     accept->setEnabled(least <= 0);
+    if (question.destroys) {
+        accept->setAutoDefault(false);
+        setButtonRole(accept, ButtonRole::Destructive);
+        buttons->button(QDialogButtonBox::Cancel)->setDefault(true);
+    }
+    if (question.refused)
+        QObject::connect(dialog, &QDialog::rejected, parent, [refused = question.refused] { refused(); });
     QObject::connect(field, &QLineEdit::textChanged, accept,
                      [accept, least](const QString &text) { accept->setEnabled(text.trimmed().size() >= least); });
     dialog->layout()->addWidget(buttons);

@@ -37,8 +37,10 @@ public:
         std::function<void()> refused = {};
         /// The page that F1 opens; empty: none.
         QString help = {};
-        /// Whether confirming deletes or discards something. Its button then has red text.
+        /// Whether confirming deletes or discards something. Its button then has red text, and is no default.
         bool destroys = false;
+        /// Each has to be ticked to enable the button.
+        QStringList ticks = {};
     };
 
     virtual ~Prompts() = default;

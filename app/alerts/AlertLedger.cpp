@@ -14,6 +14,12 @@
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
+
+/// Only the computer on which the guide runs knows of these.
+static bool isOfGuide(Code code)
+{
+    return code == Code::UpgradeHeld || code == Code::UpgradeStopped;
+}
 namespace {
 
 /// The kind of fault, without and with its reason. Its stages and its nodes make no difference.
@@ -114,7 +120,7 @@ void AlertLedger::introduce(const QJsonArray &waiting)
 void AlertLedger::handBack(const OtherSender &recorder)
 {
     for (Told &told : m_told) {
-        if (!told.isLeft && !recorder.alerts.isEmpty() && told.current.code != Code::UpgradeHeld &&
+        if (!told.isLeft && !recorder.alerts.isEmpty() && !isOfGuide(told.current.code) &&
             recorder.alertOn(told.current, told.said.severity) == told.said.problem.value(u"id").toString())
             m_hasChanged = told.isLeft = true;
     }
@@ -136,8 +142,7 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
         const Incident &incident = incidents.continuationOf(told.current).incident;
         if (told.isLeft && recorder.isThere()) {
             told.current = incident;
-            return incident.code == Code::UpgradeHeld ||
-                   (!incident.isOpen() && incident.closedAt.secsTo(state->utc) > 120) ||
+            return isOfGuide(incident.code) || (!incident.isOpen() && incident.closedAt.secsTo(state->utc) > 120) ||
                    (recorder.presence == OtherSender::Presence::Serving &&
                     !recorder.hasAlert(told.said.problem.value(u"id").toString()));
         }
@@ -197,7 +202,7 @@ bool AlertLedger::leavesTo(const OtherSender &recorder, const Incident &incident
 {
     if (incident.code == Code::SelfOffline) // the cluster is still watched
         return recorder.presence != OtherSender::Presence::None;
-    if (!recorder.isThere() || incident.code == Code::UpgradeHeld)
+    if (!recorder.isThere() || isOfGuide(incident.code))
         return false;
     if (const auto id = recorder.alertOn(incident, problem ? problem->severity : incident.severity)) {
         const auto isKnown = [&](const Told &each) {

@@ -70,6 +70,12 @@ bool ClusterAlerts::owesMessages() const
     return std::ranges::any_of(m_lines, [](const auto &line) { return line->outbox && line->outbox->owesMessages(); });
 }
 
+bool ClusterAlerts::hasSentOpenAlerts() const
+{
+    return owesMessages() &&
+           std::ranges::none_of(m_lines, [](const auto &line) { return line->outbox && line->outbox->hasQueued(); });
+}
+
 void ClusterAlerts::take(const ClusterStatePtr &state)
 {
     const ClusterStatePtr before = std::exchange(m_state, state);

@@ -40,6 +40,8 @@ public:
     const QStringList &troubles() const { return m_troubles; }
     /// Whether this process has a message to deliver, or an alert to end.
     bool owesMessages() const;
+    /// Whether an alert is open, and nothing waits to be delivered.
+    bool hasSentOpenAlerts() const;
     static QString ownClusterWarning();
 
 Q_SIGNALS:

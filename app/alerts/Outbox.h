@@ -32,6 +32,7 @@ public:
     QString trouble() const { return m_queue.trouble().isEmpty() ? m_storeTrouble : m_queue.trouble(); }
     bool hasFailed() const { return m_queue.hasFailed(); }
     bool owesMessages() const { return m_ledger && (m_ledger->hasOpenAlerts() || !m_queue.isEmpty()); }
+    bool hasQueued() const { return !m_queue.isEmpty(); }
     bool isWaitingForDisk() const { return m_visit.isRunning(); }
 
 private:

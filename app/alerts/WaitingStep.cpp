@@ -47,8 +47,13 @@ QJsonObject waitingStepOf(const ClusterFile &file, const QDateTime &now)
 {
     for (const OngoingWork::Author &author : OngoingWork::authors(file)) {
         const Result<std::vector<QJsonObject>> entries = Journal::read(author.journal);
-        if (const Result<RolloutState> rollout = entries ? rolloutFrom(entries.value()) : entries.error())
-            return waitingStepOf(rollout.value(), file, now);
+        const Result<RolloutState> rollout = entries ? rolloutFrom(entries.value()) : entries.error();
+        if (!rollout)
+            continue;
+        // A run that has stopped has an alert of its own, and a dump or a download takes as long as it takes.
+        const RolloutState &state = rollout.value();
+        const bool isBusy = author.isRunning && state.current() && state.openRun() && state.current()->worked.isEmpty();
+        return isBusy || !author.work.stop.isEmpty() ? QJsonObject() : waitingStepOf(state, file, now);
     }
     return {};
 }

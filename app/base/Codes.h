@@ -63,6 +63,7 @@ enum class Family {
     CODE(Consistency, SettingMismatch, "setting.mismatch")                                                             \
     CODE(Consistency, UpgradeMixedVersions, "upgrade.mixed_versions")                                                  \
     CODE(Consistency, UpgradeHeld, "upgrade.held")                                                                     \
+    CODE(Consistency, UpgradeStopped, "upgrade.stopped")                                                               \
     CODE(Consistency, ClockSkew, "clock.skew")                                                                         \
     CODE(Proxy, ProxyUnreachable, "proxy.unreachable")                                                                 \
     CODE(Proxy, ProxyError, "proxy.error")                                                                             \

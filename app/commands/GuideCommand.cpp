@@ -2,17 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideCommand.h"
 
-#include "base/Duration.h"
-#include "base/NearestWord.h"
 #include "base/ShellQuoting.h"
-#include "base/TypedText.h"
+#include "cluster/ExtraSettings.h"
 #include "commands/HostOutput.h"
 #include "commands/PrintedPlan.h"
 #include "guide/plan/PlanTrial.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OtherProcedure.h"
-#include "guide/rollout/PastRollbacks.h"
+#include "guide/rollout/PastProcedures.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "health/state/SiteShape.h"
 #include "host/SshAccess.h"
@@ -26,82 +24,6 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-using GuideSubject = ProcedureKind::Subject;
-
-/// The node that `add-node` names is added to a copy of the file.
-Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &file)
-{
-    GuideRequest request;
-    ProcedureRequest &choices = request.choices;
-    choices.procedure = wish.procedure;
-    request.allowsUnknownMajor = wish.allowsUnknownMajor;
-    choices.isConfigInDatabase = wish.isConfigInDatabase;
-    if (wish.strategy)
-        choices.strategy = wish.strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
-    choices.to = wish.to ? wish.to->toString() : wish.ownVersion;
-    if (!wish.command.isEmpty())
-        choices.values.insert(u"command"_s, wish.command);
-    if (wish.reboots)
-        choices.values.insert(u"reboots"_s, u"yes"_s);
-    if (wish.kind().subject == GuideSubject::Keys)
-        choices.keys = wish.subjects;
-    if (wish.kind().needsName())
-        choices.node = wish.subjects.value(0);
-    if (wish.kind().subject == GuideSubject::NodeOrAll && !wish.subjects.isEmpty()) {
-        choices.strategy = u"one"_s;
-        choices.node = wish.subjects.front();
-    }
-    if (wish.kind().addsNode()) {
-        choices.node = wish.subjects.value(0).section(u'=', 0, 0);
-        const bool isKnown = std::any_of(file.nodes.begin(), file.nodes.end(),
-                                         [&choices](const Node &node) { return node.name == choices.node; });
-        if (!isKnown) {
-            Node node;
-            node.name = choices.node;
-            node.url = QUrl(wish.subjects.value(0).section(u'=', 1), QUrl::StrictMode);
-            if (!node.url.isValid() || node.url.host().isEmpty())
-                return Error{u"usage"_s, u"add-node takes NAME=URL, such as app4=http://10.10.10.5:8065"_s};
-            auto larger = std::make_shared<ClusterFile>(file);
-            larger->nodes.push_back(node);
-            request.file = std::move(larger);
-        }
-    }
-    return request;
-}
-
-/// Whether a procedure takes these words after its name.
-bool takes(const ProcedureKind &kind, const QStringList &subjects)
-{
-    if (kind.subject == GuideSubject::Keys)
-        return !subjects.isEmpty();
-    if (kind.subject == GuideSubject::NodeOrAll)
-        return subjects.size() <= 1;
-    return subjects.size() == (kind.needsName() ? 1 : 0) && (!kind.addsNode() || subjects.front().indexOf(u'=') > 0);
-}
-
-/// The options that say what the nodes are to become.
-Result<void> readChange(const CommandArguments &arguments, GuideWish &wish)
-{
-    const QString to = typedValue(arguments.value(u"to"_s));
-    if (wish.kind().isMaintenance()) {
-        wish.ownVersion = to;
-        wish.command = arguments.value(u"command"_s).trimmed();
-        wish.reboots = arguments.isSet(u"reboot"_s);
-        if (arguments.isSet(u"command"_s) && wish.command.isEmpty())
-            return usageError(u"--command takes the command to run on each node"_s);
-    } else {
-        wish.to = Version::parse(to);
-    }
-    if (wish.kind().isUpgrade() && !arguments.isSet(u"to"_s) && wish.resume.isEmpty()) {
-        wish.follows = false; // it only suggests a version
-        return {};
-    }
-    if (wish.kind().isUpgrade() ? !wish.to : arguments.isSet(u"to"_s) && wish.ownVersion.isEmpty())
-        return usageError(u"--to takes the version to upgrade to, with all three numbers, and only applies to upgrades "
-                          "and maintain"_s);
-    return {};
-}
 
 /// The answer to an upgrade without `--to`. Never names a version below one that a node runs.
 QString versionAdvice(const ClusterState &state, const UpgradeData &data)
@@ -127,79 +49,6 @@ QString versionAdvice(const ClusterState &state, const UpgradeData &data)
         update.isEmpty() ? next->toString() : u"with the newest patch of "_s + next->release(), update);
 }
 
-/// What follows the cluster file: `PROCEDURE`, and what that is about.
-Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList &words)
-{
-    QStringList procedures;
-    std::ranges::transform(ProcedureKind::all(), std::back_inserter(procedures), &ProcedureKind::id);
-    procedures << u"rollback"_s << u"abort"_s;
-    const ProcedureKind &kind = ProcedureKind::of(words.value(0));
-    GuideWish wish;
-    wish.resume = expandHome(arguments.value(u"resume"_s));
-    wish.journal = expandHome(arguments.value(u"journal"_s));
-    wish.trial = expandHome(arguments.value(u"trial"_s));
-    wish.allowsUnknownMajor = arguments.isSet(u"allow-unknown-major"_s);
-    wish.hostOutputs = arguments.values(u"host-output"_s);
-    wish.showsDetails = arguments.isSet(u"details"_s);
-    const bool takesJournal = words.value(0) == "rollback"_L1 || words.value(0) == "abort"_L1;
-    wish.follows = takesJournal || arguments.isSet(u"follow"_s) || arguments.isSet(u"resume"_s);
-    wish.confirmsManual = arguments.isSet(u"confirm-manual"_s);
-    for (const QString &option : {u"resume"_s, u"journal"_s, u"trial"_s, u"host-output"_s}) {
-        if (arguments.isSet(option) && arguments.value(option).isEmpty())
-            return usageError(u"--"_s + option + u" takes the name of a file"_s);
-    }
-    for (const QString &option : {u"confirm-manual"_s, u"soak"_s, u"journal"_s}) {
-        if (arguments.isSet(option) && !wish.follows)
-            return usageError(u"--"_s + option + u" needs --follow"_s);
-    }
-    if (arguments.isSet(u"soak"_s)) {
-        const Result<Milliseconds> soak = parseDuration(arguments.value(u"soak"_s));
-        if (!soak.ok() || soak.value() < Milliseconds(0) || soak.value() > std::chrono::hours(24))
-            return usageError(u"--soak takes a duration up to 1d, such as 5m"_s);
-        wish.soak = soak.value();
-    }
-    wish.isConfigInDatabase = arguments.isSet(u"config-in-database"_s);
-    if (wish.isConfigInDatabase && !kind.isOfSettings())
-        return usageError(u"--config-in-database only applies to config-change and config-repair"_s);
-    if (!wish.trial.isEmpty() && (!kind.isUpgrade() || !wish.resume.isEmpty()))
-        return usageError(u"--trial only applies to an upgrade that has not begun"_s);
-    if ((arguments.isSet(u"command"_s) || arguments.isSet(u"reboot"_s)) &&
-        (!kind.isMaintenance() || !wish.resume.isEmpty()))
-        return usageError(u"--command and --reboot only apply to maintain, before it has begun"_s);
-    // The journal knows which procedure it is about.
-    if (words.isEmpty() && !wish.resume.isEmpty())
-        return wish;
-    wish.procedure = words.value(0);
-    wish.subjects = words.mid(1);
-    if (!procedures.contains(wish.procedure))
-        return usageError(u"guide takes one cluster file (or --demo) and then one of "_s + procedures.join(u", "_s) +
-                          didYouMean(wish.procedure, procedures));
-    if (takesJournal) {
-        if (wish.subjects.size() != (wish.resume.isEmpty() ? 1 : 0))
-            return usageError(wish.procedure + u" takes the JOURNAL of a procedure"_s);
-        if (wish.resume.isEmpty())
-            wish.resume = expandHome(wish.subjects.takeFirst());
-    }
-    if (!takes(kind, wish.subjects))
-        return usageError(
-            u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node and "
-            u"database-failover one NAME, restart and maintain one NAME or none, and the "
-            "other procedures nothing"_s);
-    if (const Result<void> change = readChange(arguments, wish); !change)
-        return change.error();
-    if (kind.isRollingUpgrade())
-        wish.strategy = PlanInput::Strategy::OneAtATime;
-    if (arguments.isSet(u"strategy"_s)) {
-        const QString strategy = arguments.value(u"strategy"_s);
-        if (!kind.hasStrategies || (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
-            return usageError(
-                u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade and config-change"_s +
-                didYouMean(strategy, {u"one-at-a-time"_s, u"all-but-one"_s}));
-        wish.strategy = strategy == "all-but-one"_L1 ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
-    }
-    return wish;
-}
-
 } // namespace
 
 OptionRows GuideCommand::options()
@@ -213,8 +62,9 @@ OptionRows GuideCommand::options()
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
         {"trial"_L1, "FILE"_L1, "plan an upgrade with this result of rollcall trial"_L1},
         {"host-output"_L1, "FILE"_L1, "plan with what the script of audit --host-script printed (repeatable)"_L1},
-        {"details"_L1, {}, "add the commands, all notes and versions, and the sources to the plan"_L1},
+        {"details"_L1, {}, "add all commands, notes and sources to the plan; with --run, all output"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
+        {"run"_L1, {}, "show all commands, ask once for the cluster's name, then run them over ssh"_L1},
         {"confirm-manual"_L1, {}, "with --follow: answer yes wherever a person would have to confirm"_L1},
         {"soak"_L1, "DURATION"_L1, "soak time: how long each node must stay healthy (2m; demo: 10s)"_L1},
         {"journal"_L1, "FILE"_L1, "with --follow: write the journal to this file"_L1},
@@ -225,7 +75,7 @@ OptionRows GuideCommand::options()
 Result<CommandMaker> GuideCommand::readArguments(CommandArguments &arguments)
 {
     const qsizetype files = arguments.invocation().isDemo ? 0 : 1;
-    Result<Wish> wish = readGuide(arguments, arguments.words().mid(files));
+    Result<Wish> wish = Wish::read(arguments, arguments.words().mid(files));
     if (!wish)
         return wish.error();
     if (const Result<void> cluster = arguments.readCluster(arguments.paths().mid(0, files)); !cluster)
@@ -375,12 +225,18 @@ void GuideCommand::endAfterAlerts(int status)
 {
     using namespace std::chrono_literals;
     const Rollout *rollout = m_follow->rollout();
-    if (!m_alerts || !m_alerts->owesMessages() || !rollout || rollout->state().phase != RolloutPhase::Completed)
+    const bool isLeftStopped =
+        status != ExitUnknown && m_follow->hasStopped() && !m_watch->watch().file().extras->notify.empty();
+    if (!isLeftStopped &&
+        (!m_alerts || !m_alerts->owesMessages() || !rollout || rollout->state().phase != RolloutPhase::Completed))
         return end(status);
-    complain(m_terminal.errors, u"waiting up to 3 minutes to send the end of the alerts; Ctrl+C skips that"_s);
+    complain(m_terminal.errors, isLeftStopped
+                                    ? u"waiting up to a minute to send the alert; Ctrl+C skips that"_s
+                                    : u"waiting up to 3 minutes to send the end of the alerts; Ctrl+C skips that"_s);
     m_status = status;
-    m_lingering = m_clock.makeTimer([this, deadline = m_clock.now() + 3min] {
-        if (m_alerts->owesMessages() && m_clock.now() < deadline)
+    m_lingering = m_clock.makeTimer([this, isLeftStopped, deadline = m_clock.now() + (isLeftStopped ? 1min : 3min)] {
+        const bool isDone = isLeftStopped ? m_alerts && m_alerts->hasSentOpenAlerts() : !m_alerts->owesMessages();
+        if (!isDone && m_clock.now() < deadline)
             m_lingering->startAt(m_clock.now() + 1s);
         else
             end(m_status);
@@ -419,7 +275,7 @@ void GuideCommand::finish()
             complain(m_terminal.errors, problem);
     }
     const ClusterStatePtr state = m_watch->watch().state();
-    Result<GuideRequest> request = guideRequestOf(m_wish, *state->file);
+    Result<GuideRequest> request = m_wish.requestFor(*state->file);
     if (!request)
         return fail(request.error());
     request.value().answers = m_answers;
@@ -432,6 +288,7 @@ void GuideCommand::finish()
     if (m_wish.to)
         std::ranges::copy_if(pastRollbacksIn(journals::usualFolder()), std::back_inserter(request.value().rollbacks),
                              [&state](const PastRollback &each) { return each.cluster == state->file->name; });
+    request.value().times = pastTimesIn(journals::usualFolder());
     const auto other = OtherProcedure::find(*state->file, OngoingWork::usualFolder(), m_clock.utc());
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
@@ -468,6 +325,11 @@ void GuideCommand::finish()
     if (follows && m_rehearsal && steps) {
         if (const Result<void> possible = checkRehearsal(*steps); !possible)
             return fail(possible.error());
+    }
+    if (m_wish.runs && steps) {
+        if (const Result<RunScope> scope = RunScope::of(*steps, 0, *state, m_rehearsal != nullptr);
+            !scope && prepared.file == state->file)
+            return refuse(scope.error().message + u"; use --follow"_s);
     }
     if (!follows || !m_invocation.isJson) {
         print(prepared, steps ? &*steps : nullptr);
@@ -515,7 +377,7 @@ void GuideCommand::print(const Preparation &prepared, const ProcedurePlan *steps
     if (m_invocation.isJson) {
         m_terminal.out.write(printedPlanJson(prepared, outline, steps));
     } else if (!m_invocation.isQuiet) {
-        m_terminal.out.write(printedPlanText(prepared, outline, steps, m_wish.showsDetails));
+        m_terminal.out.write(printedPlanText(prepared, outline, steps, m_wish.showsDetails, m_wish.runs));
         if (!m_wish.showsDetails && !m_wish.follows && !findReason(prepared.plan, PlanReason::Kind::NothingToDo))
             m_terminal.out.write(u"\n--details shows all tasks, checks, steps, commands and sources.\n"_s);
     }
@@ -538,6 +400,8 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     options.session.clusterFile = clusterArgument();
     options.aborts = m_wish.procedure == "abort"_L1;
     options.confirmsManual = m_wish.confirmsManual;
+    options.runs = m_wish.runs;
+    options.showsOutput = m_wish.showsDetails;
     options.rollsBack = m_wish.procedure == "rollback"_L1;
     options.isJson = m_invocation.isJson;
     options.isQuiet = m_invocation.isQuiet;
@@ -545,10 +409,12 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
         options.flags << u"--trust"_s;
     if (m_wish.confirmsManual)
         options.flags << u"--confirm-manual"_s;
+    if (m_wish.runs)
+        options.flags << u"--run"_s;
     if (m_invocation.isJson)
         options.flags << u"--json"_s;
     if (m_rehearsal)
-        options.perform = [this](const ProcedurePlan &of, const ProcedureStep &step) { perform(of, step); };
+        options.perform = std::bind_front(&GuideCommand::perform, this);
     m_question.reset();
     m_fetch.reset();
     m_watch.reset(); // the round's own
@@ -567,7 +433,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     m_follow = std::make_unique<GuideFollow>(m_watch->watch(), m_clock, m_terminal, std::move(options));
     connect(m_follow.get(), &GuideFollow::finished, this, &GuideCommand::endAfterAlerts);
     connect(&m_watch->watch(), &Watch::stateChanged, this, [this] {
-        if (m_alerts || m_watch->watch().state()->plannedWork.hold.isEmpty())
+        if (m_alerts || (m_watch->watch().state()->plannedWork.hold.isEmpty() && !m_follow->hasStopped()))
             return;
         m_alerts = m_watch->sendAlerts(m_terminal.errors);
         m_alerts->omitHeartbeat();
@@ -578,12 +444,13 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     return {};
 }
 
-void GuideCommand::perform(const ProcedurePlan &plan, const ProcedureStep &step)
+void GuideCommand::perform(const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done)
 {
     RehearsalSender sender;
     sender.send = std::bind_front(&RehearsalClient::send, m_rehearsal.get());
     // A resumed step may be half done, so a refusal does not end it.
     sender.skipped = [this](const Error &error) { complain(m_terminal.errors, error.message); };
+    sender.done = std::move(done);
     sender.run(rehearsalOf(plan, step));
 }
 

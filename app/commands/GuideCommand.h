@@ -8,38 +8,13 @@
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/GuideFollow.h"
+#include "commands/GuideWish.h"
 #include "commands/TrustQuestion.h"
 #include "guide/plan/Blockers.h"
-#include "guide/plan/PlanInput.h"
-#include "guide/plan/Preparation.h"
 #include "platform/SystemClock.h"
 #include "watch/RehearsalClient.h"
 
 namespace rollcall {
-
-/// What `guide` is to plan or to walk through.
-struct GuideWish
-{
-    QString procedure;         ///< one of the contract; empty only with `resume`
-    QStringList subjects;      ///< `config-change`: keys; `add-node`: `NAME=URL`; `remove-node`: a name
-    std::optional<Version> to; ///< of the upgrades alone; absent there: one is only suggested
-    std::optional<PlanInput::Strategy> strategy; ///< absent: as the settings need it
-    QString ownVersion;                          ///< of `maintain`, as the nodes will report it
-    QString command;
-    bool reboots = false;
-    bool isConfigInDatabase = false;
-    bool showsDetails = false;
-    bool follows = false;
-    bool allowsUnknownMajor = false;
-    bool confirmsManual = false;           ///< yes to every step that only a person can confirm
-    std::optional<Milliseconds> soak = {}; ///< after each node; absent: as the procedure has it
-    QString journal;                       ///< where to write it; empty: the usual place
-    QString resume;                        ///< the journal to go on with; empty: a new walk
-    QString trial;                         ///< the file with its result; empty: none
-    QStringList hostOutputs;
-
-    const ProcedureKind &kind() const { return ProcedureKind::of(procedure); }
-};
 
 /// `rollcall guide`: one round, then the plan of a procedure with its pre-flight checks and steps. Changes nothing, and
 /// ends with 0 go, 1 go with warnings, 2 refused. With `--follow` it then walks through the steps; on the built-in
@@ -73,7 +48,7 @@ private:
     QString clusterArgument() const;
     void print(const Preparation &prepared, const ProcedurePlan *steps);
     Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file);
-    void perform(const ProcedurePlan &plan, const ProcedureStep &step);
+    void perform(const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done);
     void fail(const Error &error);
     void endAfterAlerts(int status);
     void end(int status);
@@ -87,7 +62,7 @@ private:
     std::unique_ptr<TrustQuestion> m_question; ///< null: there was none
     std::unique_ptr<GuideFollow> m_follow;     ///< null before the walk
     std::unique_ptr<const GuideRules> m_rules;
-    std::unique_ptr<ClusterAlerts> m_alerts; ///< from the first hold on
+    std::unique_ptr<ClusterAlerts> m_alerts; ///< from the first hold or stop on
     std::unique_ptr<Timer> m_lingering;      ///< while only alerts delay the exit
     int m_status = 0;                        ///< of that exit
     std::optional<TrialResult> m_trial;

@@ -3,8 +3,11 @@
 #include "commands/GuideFollow.h"
 #include "base/ShellQuoting.h"
 #include "cluster/ExtraSettings.h"
+#include "commands/GoAheadQuestion.h"
+#include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Aside.h"
 #include "guide/soak/Hold.h"
 #include "platform/Streams.h"
 
@@ -58,6 +61,7 @@ void GuideFollow::start()
     if (m_options.readsAnswers) {
         m_input = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
         connect(m_input, &QSocketNotifier::activated, this, &GuideFollow::readInput);
+        m_input->setEnabled(!m_options.runs); // a name that is piped in has to wait for its question
     }
 }
 
@@ -104,11 +108,17 @@ void GuideFollow::interrupt()
 
 bool GuideFollow::begin()
 {
+    if (m_options.runs && m_options.session.plan && !m_granted) {
+        if (!ask(RunScope::of(*m_options.session.plan, 0, *m_watch.state(), m_options.session.isRehearsal)))
+            end(StatusFailed);
+        return false;
+    }
     Result<std::unique_ptr<RolloutSession>> opened = RolloutSession::open(
         {.state = [&watch = m_watch] { return watch.state(); },
          .expect = [&watch = m_watch](const PlannedWork &work) { watch.expect(work); },
          .probeNow = [&watch = m_watch](TargetId target) { watch.probeNow(target); },
-         .withoutSecrets = [&watch = m_watch](const QString &text) { return watch.withoutSecrets(text); }},
+         .withoutSecrets = [&watch = m_watch](const QString &text) { return watch.withoutSecrets(text); },
+         .rehearse = m_options.perform},
         m_clock, m_options.session);
     if (!opened) {
         fail(opened.error());
@@ -120,7 +130,14 @@ bool GuideFollow::begin()
     const bool isWayBack = !known.plan->request.undo.isEmpty();
     // Either journal resumes a rollback.
     const bool wasTurned = known.isOver() && QFile::exists(rollbackJournalOf(m_rollout->journalPath()));
-    if (wasTurned || (m_options.rollsBack && (!isWayBack || known.phase == RolloutPhase::Aborted))) {
+    const bool turns = !wasTurned && m_options.rollsBack && (!isWayBack || known.phase == RolloutPhase::Aborted);
+    if (turns && m_options.runs && !m_granted) {
+        askForRollback();
+        if (!m_asked)
+            end(StatusFailed);
+        return false;
+    }
+    if (wasTurned || turns) {
         Result<RolloutSession::Options> back = m_session->turnBack();
         if (!back) {
             fail(back.error());
@@ -141,7 +158,19 @@ bool GuideFollow::begin()
                       *m_rollout, m_clock, command.join(u' '), [this] { end(ExitUnknown); });
     connect(m_rollout, &Rollout::happened, this, [this](const RolloutEvent &event) { m_printer->happened(event); });
     connect(&m_session->runner(), &StepRunner::changed, this, &GuideFollow::follow, Qt::QueuedConnection);
+    connect(
+        m_session.get(), &RolloutSession::changed, this,
+        [this] {
+            if (goAhead())
+                follow();
+        },
+        Qt::QueuedConnection);
     m_printer->opened(m_options.session.plan.has_value());
+    m_printer->setRunning(m_options.runs, m_options.showsOutput);
+    if (m_granted)
+        m_session->run(*std::exchange(m_granted, std::nullopt));
+    else if (m_options.runs && !known.isOver() && !ask(m_session->scope()))
+        end(StatusFailed);
     if (m_options.aborts && !known.isOver()) {
         const Result<void> aborted =
             known.openRun() ? Error{{}, u"a command may still be running on a host; resume to get its result"_s}
@@ -153,6 +182,104 @@ bool GuideFollow::begin()
     }
     conclude();
     return !known.isOver();
+}
+
+bool GuideFollow::ask(Result<RunScope> scope, bool isOfRollback)
+{
+    if (!scope) {
+        report(scope.error());
+        return false;
+    }
+    const QString &name = m_watch.file().name;
+    if (m_options.isJson)
+        m_terminal.out.write(QByteArray(
+            QJsonDocument(goAheadLine(scope.value(), name, m_clock.utc())).toJson(QJsonDocument::Compact) + '\n'));
+    if (!askForGoAhead(scope.value(), name, m_options.isJson || m_options.isQuiet ? m_terminal.errors : m_terminal.out))
+        return false;
+    m_asked = {std::move(scope).value(), isOfRollback};
+    if (m_input)
+        m_input->setEnabled(true);
+    return true;
+}
+
+void GuideFollow::askForRollback()
+{
+    if (m_rollout->state().openRun() && !m_rollout->state().isOver())
+        return complain(m_terminal.errors, u"a command is still running; wait for it, or type cancel"_s);
+    const Result<ProcedurePlan> back = m_session->wayBack();
+    if (!back)
+        return report(back.error());
+    QStringList lines{back.value().title.english()};
+    if (back.value().hasDowntime())
+        lines << PlanWording().reason({PlanReason::Kind::Downtime});
+    lines << schemaNotice(back.value()).english();
+    std::ranges::transform(lossNotices(back.value()), std::back_inserter(lines), &GuideText::english);
+    lines.removeAll(QString());
+    for (const QString &line : std::as_const(lines))
+        (m_options.isJson || m_options.isQuiet ? m_terminal.errors : m_terminal.out)
+            .write(QString(Wording::plain(line, 2000) + u'\n'));
+    ask(RunScope::of(back.value(), 0, *m_watch.state(), m_options.session.isRehearsal), true);
+}
+
+void GuideFollow::answerGoAhead(const QString &text)
+{
+    Asked asked = *std::exchange(m_asked, std::nullopt);
+    if (text != m_watch.file().name) {
+        if (m_printer && (goAhead() || !m_options.runs))
+            return m_printer->say(goAhead() && goAhead()->stop() ? u"Nothing was run. Type run to go on."_s
+                                                                 : u"Nothing was run."_s);
+        if (m_printer)
+            m_printer->interrupted();
+        return fail({u"run.refused"_s, u"nothing was run, because the cluster's name was not given"_s});
+    }
+    if (m_printer && !asked.isOfRollback) {
+        m_printer->setRunning(true, m_options.showsOutput);
+        return m_session->run(std::move(asked.scope));
+    }
+    m_granted = std::move(asked.scope);
+    if (asked.isOfRollback) {
+        Result<RolloutSession::Options> back = m_session->turnBack();
+        if (!back) {
+            m_granted.reset();
+            return m_printer ? report(back.error()) : fail(back.error());
+        }
+        m_options.session = std::move(back).value();
+        m_options.runs = true;
+    }
+    if (begin())
+        m_session->observe();
+}
+
+void GuideFollow::answerRun(bool isAll)
+{
+    const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
+    if (stop && stop->lasts())
+        goAhead()->goOn();
+    else if (stop ? stop->kind == RunStop::Kind::AsksAgain : isAll && !goAhead())
+        ask(m_session->scope());
+    else if (goAhead() && (!stop || !stop->isPersonsTurn()))
+        m_printer->say(u"Rollcall is running the steps already."_s);
+    else
+        offerRun();
+}
+
+bool GuideFollow::hasStopped() const
+{
+    return goAhead() && goAhead()->stop() && goAhead()->stop()->kind != RunStop::Kind::Halted;
+}
+
+void GuideFollow::endIfDeserted()
+{
+    const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
+    if (!m_isDeserted || !stop || m_isFinished || m_asked)
+        return;
+    const qint64 seconds = stop->since.secsTo(m_clock.utc());
+    const bool isDraining = stop->kind == RunStop::Kind::Held && soak::setsAside(*m_rollout->state().current());
+    const bool needsAnswer = stop->kind == RunStop::Kind::AsksAgain || (stop->isPersonsTurn() && m_rollout->question());
+    if (stop->lasts() ? isDraining && seconds < 300 : !needsAnswer || seconds < 30)
+        return;
+    m_printer->interrupted();
+    fail({u"run.stopped"_s, u"the run needs a person, and standard input has ended"_s});
 }
 
 void GuideFollow::conclude()
@@ -170,6 +297,13 @@ void GuideFollow::rollBack()
 {
     if (!m_rollout->state().plan->request.undo.isEmpty())
         return m_printer->say(u"This is the way back already."_s);
+    if (goAhead()) {
+        goAhead()->halt();
+        askForRollback();
+        if (!m_asked)
+            m_printer->say(u"No further step begins. Type run to go on."_s);
+        return;
+    }
     Result<RolloutSession::Options> back = m_session->turnBack();
     if (!back)
         return report(back.error());
@@ -197,7 +331,7 @@ void GuideFollow::look()
 {
     m_plans.look(m_watch.state()->file);
     if (m_isFinished || m_awaitsRecorder || m_watch.state()->isFirstSweep ||
-        (!m_session && (awaitsBaseline() || !begin())))
+        (!m_printer && (m_asked || awaitsBaseline() || !begin())))
         return;
     m_session->observe();
     follow();
@@ -219,13 +353,24 @@ void GuideFollow::follow()
     const QString unreachable = m_session->runner().trouble();
     if (unreachable != std::exchange(m_runTrouble, unreachable) && !unreachable.isEmpty())
         complain(m_terminal.errors, unreachable + u"; type abandon to stop waiting for the command"_s);
+    if (goAhead() || (m_asked && m_options.runs)) {
+        const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
+        if (!m_asked)
+            m_printer->updateRun(stop, m_session->runner().offer(), !m_offer && !m_pasted);
+        if (stop && stop->kind == RunStop::Kind::AsksAgain && std::exchange(m_askedFor, stop->step) != stop->step)
+            ask(m_session->scope());
+        else if (stop && stop->kind == RunStop::Kind::Question && m_options.confirmsManual)
+            confirmManual();
+        conclude();
+        return endIfDeserted();
+    }
     // One answer may lead to the next step, which asks something else.
     do {
         const RolloutState &state = m_rollout->state();
-        m_printer->update(m_session->runner().offer(), !m_offer && !m_pasted);
+        m_printer->update(m_session->runner().offer(), !m_offer && !m_pasted && !m_asked);
         if (m_options.perform && state.phase == RolloutPhase::Working && m_rollout->unsafeGates().empty() &&
             std::exchange(m_performed, state.current()->id) != state.current()->id)
-            m_options.perform(*state.plan, *state.current());
+            m_options.perform(*state.plan, *state.current(), {});
     } while (m_options.confirmsManual && confirmManual());
     conclude();
 }
@@ -282,9 +427,11 @@ void GuideFollow::report(const Result<void> &result)
 
 void GuideFollow::answer(const QString &line)
 {
-    if (!m_rollout || m_isFinished)
-        return;
     const QString text = line.trimmed();
+    if (m_asked && !m_isFinished)
+        return answerGoAhead(text);
+    if (!m_printer || m_isFinished)
+        return;
     if (m_pasted && text != u".") {
         if (m_pasted->size() < LongestPaste)
             *m_pasted += line + u'\n';
@@ -308,7 +455,9 @@ void GuideFollow::answer(const QString &line)
     } else if (word == "no"_L1 || word == "n"_L1) {
         m_printer->say(u"The guide waits. Answer when it is so, or type pause, rollback or abort."_s);
     } else if (word == "run"_L1) {
-        offerRun();
+        answerRun(rest == u"all");
+    } else if (word == "output"_L1) {
+        m_printer->sayOutput();
     } else if (word == "cancel"_L1) {
         m_session->runner().cancel();
     } else if (word == "abandon"_L1) {
@@ -324,7 +473,10 @@ void GuideFollow::answer(const QString &line)
     } else if (word == "pause"_L1) {
         report(m_rollout->pause(rest));
     } else if (word == "resume"_L1) {
-        report(m_rollout->resume());
+        if (goAhead() && !m_rollout->state().isPaused)
+            answerRun(false);
+        else
+            report(m_rollout->resume());
     } else if (word == "abort"_L1) {
         m_session->runner().dropUnsent();
         if (m_session->runner().isFollowing())
@@ -342,9 +494,9 @@ void GuideFollow::answer(const QString &line)
     } else if (word.isEmpty() || word == "status"_L1) {
         m_printer->sayStatus();
     } else {
-        m_printer->say(
-            u"yes, paste, run, cancel, status, pause [REASON], resume, drain, halt, rollback, abort [REASON], "
-            "override CONDITION REASON"_s);
+        m_printer->say(u"yes, paste, run, run all, cancel, output, status, pause [REASON], resume, drain, halt, "
+                       u"rollback, abort [REASON], "
+                       "override CONDITION REASON"_s);
     }
     follow();
 }
@@ -356,7 +508,10 @@ void GuideFollow::readInput()
         return;
     if (bytes->isEmpty()) {
         m_input->setEnabled(false); // nobody types: it goes on by what is seen
-        return;
+        m_isDeserted = true;
+        if (m_asked) // its last line may lack the line break
+            answerGoAhead(QString::fromUtf8(std::exchange(m_typed, {})).trimmed());
+        return endIfDeserted();
     }
     m_typed.append(*bytes);
     const auto asked = [this] { return m_printer ? m_printer->asked() : QString(); };

@@ -29,13 +29,15 @@ public:
     {
         RolloutSession::Options session = {};
         bool confirmsManual = false; ///< `--confirm-manual`: yes to what only a person can confirm
+        bool runs = false;           ///< asks for a go-ahead before it begins
+        bool showsOutput = false;    ///< of a run's commands, also of those that succeed
         bool rollsBack = false;      ///< goes through the way back of the journal instead
         bool aborts = false;         ///< only ends the procedure of the journal
         bool isJson = false;
         bool isQuiet = false;
         bool readsAnswers = true; ///< from standard input; tests give them by answer()
         /// Does the person's part of a step, for the built-in cluster; empty: the person does.
-        std::function<void(const ProcedurePlan &, const ProcedureStep &)> perform = {};
+        RolloutSession::Rehearse perform = {};
         const Agreements *agreements = nullptr; ///< null: no recorder is told
         QStringList flags = {};                 ///< that a command which goes on needs too
     };
@@ -49,11 +51,13 @@ public:
     /// Ends at once; the journal says how to go on.
     void interrupt();
     /// One line as typed: `yes`, `paste` and lines up to a single dot, `pause`, `resume`, `abort REASON`, `override
-    /// GATE REASON`, `run`, `cancel`, `abandon`, `rollback`, `status`.
+    /// GATE REASON`, `run`, `run all`, `cancel`, `abandon`, `rollback`, `status`, `output`.
     void answer(const QString &line);
 
     /// Null before it has begun.
     const Rollout *rollout() const { return m_rollout; }
+    /// Whether a run waits for the person, or for something that is overdue.
+    bool hasStopped() const;
 
 Q_SIGNALS:
     /// Once: 0 only when the whole procedure is complete (or aborted, if that was asked for), 2 when it was aborted or
@@ -61,7 +65,22 @@ Q_SIGNALS:
     void finished(int status);
 
 private:
+    /// A go-ahead that awaits the cluster's name.
+    struct Asked
+    {
+        RunScope scope;
+        bool isOfRollback = false; ///< that has not begun
+    };
+
     void look();
+    /// False: the scope is an error, which was reported.
+    bool ask(Result<RunScope> scope, bool isOfRollback = false);
+    void askForRollback();
+    void answerGoAhead(const QString &text);
+    void answerRun(bool isAll);
+    /// With nobody to type, a run that needs a person ends the command.
+    void endIfDeserted();
+    GoAhead *goAhead() const { return m_session ? m_session->goAhead() : nullptr; }
     bool begin();
     bool awaitsBaseline();
     void rollBack();
@@ -89,8 +108,12 @@ private:
     QSocketNotifier *m_input = nullptr;
     std::optional<GuidePrinter> m_printer;
     std::optional<StepOffer> m_offer; ///< awaits the consent
-    QString m_pastedFor;              ///< the gate
-    QString m_performed;              ///< the step
+    std::optional<Asked> m_asked;
+    std::optional<RunScope> m_granted; ///< for the session that begins next
+    QString m_askedFor;                ///< the step that no go-ahead covered
+    bool m_isDeserted = false;         ///< standard input has ended
+    QString m_pastedFor;               ///< the gate
+    QString m_performed;               ///< the step
     QByteArray m_typed;
     std::optional<QString> m_pasted;    ///< lines of a paste that goes on
     std::optional<TimePoint> m_sweptAt; ///< when the first sweep ended

@@ -10,6 +10,8 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/Standing.h"
+#include "guide/soak/Aside.h"
 #include "guide/soak/Hold.h"
 #include "guide/soak/SoakWording.h"
 
@@ -186,8 +188,11 @@ void GuidePrinter::happened(const RolloutEvent &event)
     const QString time = event.utc.toLocalTime().toString(u"HH:mm:ss"_s);
     if (!event.step.isEmpty() && event.kind != Kind::Done)
         showTitle();
+    const bool isDetail = event.kind == Kind::Gate || event.kind == Kind::Soaking || event.kind == Kind::Done ||
+                          (event.kind == Kind::Run && !m_showsOutput);
+    if (m_isRunning && isDetail && m_shown != event.step) // unless the person does this step
+        return;
     switch (event.kind) {
-
     case Kind::Gate:
         if (event.evidence.values.contains(u"hold"))
             break; // showHold() says it
@@ -252,6 +257,8 @@ void GuidePrinter::happened(const RolloutEvent &event)
         showExperience();
         for (const GateOverride &each : state.overrides)
             say(u"  overridden: %1: %2"_s.arg(each.gate, each.reason));
+        for (const QString &condition : uncheckedText(state, Wording().language()))
+            say(u"  not checked: "_s + condition);
         for (const Gate *gate : inconclusiveOf(state))
             say(u"  inconclusive: %1: %2"_s.arg(gate->nodes.join(u", "), state.gates.at(gate->id).evidence.english()));
         for (const QString &line : dueTaskLines(*state.plan, state.plan->steps.size()))
@@ -273,7 +280,8 @@ void GuidePrinter::showTitle()
     const ProcedureStep *step = state.current();
     if (!step || std::exchange(m_titled, step->id) == step->id)
         return;
-    say(u"\n[%1/%2] %3"_s.arg(QString::number(state.step + 1), QString::number(state.plan->steps.size()),
+    say(u"%1[%2/%3] %4"_s.arg(m_isRunning ? m_clock.utc().toLocalTime().toString(u"HH:mm:ss   "_s) : u"\n"_s,
+                              QString::number(state.step + 1), QString::number(state.plan->steps.size()),
                               step->title.english()));
 }
 
@@ -306,9 +314,10 @@ void GuidePrinter::showAdvice(const QString &phase, const StepAdvice &advice)
         sentences.append(detail.english());
     say(u"\n! "_s + sentences.join(u' '));
     showCommands(advice.commands);
+    const ProcedureStep *step = m_rollout->state().current();
     QJsonObject line = followLine({.kind = Kind::Disturbed,
                                    .utc = m_clock.utc(),
-                                   .step = m_rollout->state().current()->id,
+                                   .step = step ? step->id : QString(),
                                    .reason = sentences.join(u' ')},
                                   m_rollout->state());
     line.insert(u"phase"_s, phase);
@@ -449,6 +458,81 @@ void GuidePrinter::update(const StepOffer &offer, bool mayAsk)
         m_prompt.clear();
 }
 
+void GuidePrinter::setRunning(bool isRunning, bool showsOutput)
+{
+    m_isRunning = isRunning;
+    m_showsOutput = showsOutput;
+    m_stop.clear();
+}
+
+void GuidePrinter::showStop(const RunStop &stop)
+{
+    StepAdvice advice = stop.advice;
+    advice.headline = {u"{lead} {reason}"_s};
+    advice.headline.values = {{u"lead"_s, stop.lasts() ? u"The run has stopped."_s : u"The run is waiting."_s},
+                              {u"reason"_s, stop.advice.headline.toJson()}};
+    if (stop.kind == RunStop::Kind::Held)
+        showComparison();
+    showAdvice(stop.kind == RunStop::Kind::Held ? u"held"_s : stop.lasts() ? u"stopped"_s : u"stalled"_s, advice);
+    for (const QString &line : stop.output.split(u'\n', Qt::SkipEmptyParts))
+        say(u"  | "_s + line);
+    say(u"  "_s + usersNow(*m_rollout).english());
+    if (!stop.lasts())
+        return say(u"  It goes on by itself if this ends well."_s);
+    say(u"  What has changed so far:"_s);
+    for (const GuideText &change : changesSoFar(*m_rollout))
+        say(u"    "_s + change.english());
+    for (const QString &line : diffSoFar(*m_rollout))
+        say(u"    "_s + line);
+    if (const WayBackNow back = wayBackOf(*m_rollout); back.isPossible)
+        say(u"  Type rollback to go back. "_s + back.in(Wording().language()));
+    if (stop.kind != RunStop::Kind::Held)
+        say(stop.needsRetry() ? u"  Fix the cause and type run to try again."_s : u"  Type run to go on."_s);
+    else if (const Gate *gate = soak::comparingGate(m_rollout->state().current()))
+        say(u"  Fix the cause. If the difference is intended, type: override %1 REASON"_s.arg(gate->id));
+}
+
+void GuidePrinter::updateRun(const RunStop *stop, const StepOffer &offer, bool mayAsk)
+{
+    const ProcedureStep *step = m_rollout->state().current();
+    showTitle();
+    const bool isHeld = stop && stop->kind == RunStop::Kind::Held;
+    const bool isDraining = isHeld && soak::setsAside(*step);
+    const QString key = !stop        ? QString()
+                        : isDraining ? u"draining"_s
+                                     : u"%1 %2"_s.arg(int(stop->kind)).arg(stop->step);
+    const bool isNews = std::exchange(m_stop, key) != key;
+    if (stop && stop->isPersonsTurn()) {
+        if (isNews && stop->kind != RunStop::Kind::Question)
+            say(u"  "_s + stop->advice.headline.english());
+        if (stop->kind == RunStop::Kind::YourTurn)
+            return update(offer, mayAsk);
+    } else if (isNews && isDraining) {
+        showAdvice(u"held"_s, {stop->advice.headline});
+    } else if (isNews && stop && stop->kind != RunStop::Kind::Halted) {
+        showStop(*stop);
+    }
+    if (mayAsk && stop && (stop->kind == RunStop::Kind::Question || (isHeld && !isDraining)))
+        return showQuestion();
+    m_prompt.clear();
+    m_asked = stop && stop->lasts() && m_rollout->question() ? m_rollout->question()->gate.id : QString();
+}
+
+void GuidePrinter::sayOutput()
+{
+    const RolloutState &state = m_rollout->state();
+    if (state.runs.empty())
+        return say(u"No command has been run."_s);
+    for (const CommandRun &run : state.runs) {
+        const ProcedureStep *step = run.step == state.runs.back().step ? state.plan->step(run.step) : nullptr;
+        if (!step)
+            continue;
+        say(u"  %1$ %2"_s.arg(run.login, run.commandIn(*step)));
+        for (const QString &line : run.output.split(u'\n', Qt::SkipEmptyParts))
+            say(u"  | "_s + line);
+    }
+}
+
 void GuidePrinter::sayStatus()
 {
     const RolloutState &state = m_rollout->state();
@@ -459,9 +543,10 @@ void GuidePrinter::sayStatus()
                               step->title.english(), state.isPaused ? u" (paused)"_s : QString()));
     for (const GateStatus &each : m_rollout->gates()) {
         if (!each.passes())
-            say(u"  %1: %2"_s.arg(each.gate.id, each.result.evidence.english()));
+            say(u"  %1: %2"_s.arg(each.gate.id, each.result.evidence.isEmpty() ? u"checked once the step has begun"_s
+                                                                               : each.result.evidence.english()));
     }
-    m_hazard = m_stall = m_prompt = QString();
+    m_hazard = m_stall = m_prompt = m_stop = QString();
     m_outage.clear();
     if (std::exchange(m_hold, {}).isEmpty())
         showComparison();

@@ -5,6 +5,7 @@
 #include "commands/Command.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/rollout/StepRunner.h"
+#include "guide/run/RunStop.h"
 
 namespace rollcall {
 
@@ -24,6 +25,12 @@ public:
     void interrupted();
     /// Prints what is new: an outage, a hazard or else the commands, a stall, and the question.
     void update(const StepOffer &offer, bool mayAsk);
+    /// While a go-ahead is in force: a line for each step, and the commands' output only with `showsOutput`.
+    void setRunning(bool isRunning, bool showsOutput);
+    /// In place of update(), for a run. `stop` is null while it goes on.
+    void updateRun(const RunStop *stop, const StepOffer &offer, bool mayAsk);
+    /// What the commands of the last step that had any have printed.
+    void sayOutput();
     /// Also makes the next update() repeat itself.
     void sayStatus();
     void say(const QString &line);
@@ -33,6 +40,7 @@ public:
 private:
     QString commandFor(const QString &word) const;
     void write(const QJsonObject &line);
+    void showStop(const RunStop &stop);
     void showTitle();
     void showStep(const StepOffer &offer);
     void showCommands(const std::vector<ProcedureCommand> &commands);
@@ -59,6 +67,9 @@ private:
     std::pair<GuideText, std::vector<GuideText>> m_migration;
     QString m_asked;
     QString m_prompt;
+    QString m_stop;
+    bool m_isRunning = false;
+    bool m_showsOutput = true;
 };
 
 /// For a message of several lines, such as OtherProcedure::explanation().

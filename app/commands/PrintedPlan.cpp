@@ -109,7 +109,7 @@ QByteArray printedPlanJson(const Preparation &prepared, const PlanOutline &outli
 }
 
 QString printedPlanText(const Preparation &prepared, const PlanOutline &outline, const ProcedurePlan *steps,
-                        bool isDetailed)
+                        bool isDetailed, bool runs)
 {
     const bool isOnScreen = streams::isTerminal(streams::Out);
     const bool isFolded = isOnScreen && !isDetailed && prepared.hasUpgradePlan;
@@ -117,7 +117,7 @@ QString printedPlanText(const Preparation &prepared, const PlanOutline &outline,
                             isDetailed ? PlanForm::Detailed : PlanForm::Brief);
     if (!findReason(prepared.plan, PlanReason::Kind::NothingToDo))
         text += preflightText(prepared.checks, outline.checks, isFolded);
-    if (steps && !isFolded)
+    if (steps && !isFolded && !runs)
         text += stepsText(*steps, isDetailed, isOnScreen);
     return text;
 }

@@ -9,7 +9,8 @@ namespace rollcall {
 // What `guide` prints of a plan, with its checks and steps. `steps` is null if none are to be shown.
 
 QByteArray printedPlanJson(const Preparation &prepared, const PlanOutline &outline, const ProcedurePlan *steps);
+/// With `runs`, the steps are left to the go-ahead.
 QString printedPlanText(const Preparation &prepared, const PlanOutline &outline, const ProcedurePlan *steps,
-                        bool isDetailed);
+                        bool isDetailed, bool runs = false);
 
 } // namespace rollcall

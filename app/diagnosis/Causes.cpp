@@ -343,6 +343,8 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
 
 bool Causes::follows(const Finding &effect, const Finding &cause) const
 {
+    if (cause.code == Code::UpgradeStopped || effect.code == Code::UpgradeStopped) // its node is overdue, too
+        return effect.code != Code::UpgradeStopped && effect.evidence.contains(u"stalled");
     if (cause.code == Code::UpgradeHeld || effect.code == Code::UpgradeHeld)
         return effect.code != Code::UpgradeHeld && Regression::explains(cause, effect);
     if (const bool isByFiles = followsInFiles(effect, cause);

@@ -107,6 +107,8 @@ public:
                        QT_TRANSLATE_NOOP("Wording", "The impact on users is unknown: nothing is being checked."));
         if (std::optional<UserImpact> total = ofNodes())
             return *total;
+        if (const Finding *stop = find(Code::UpgradeStopped); stop && stop->evidence.contains(u"cutsOff"))
+            return say(ImpactLevel::Outage, QT_TRANSLATE_NOOP("Wording", "Users are cut off."), 1);
         const std::optional<UserImpact> atProxy = ofProxy();
         std::optional<UserImpact> atNodes = ofCounters();
         if (const Finding *loss = leadingLoss({&m_findings});

@@ -358,6 +358,9 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     applyPlannedWork(plannedWork, file, input.utc, findings.proposed);
     if (!plannedWork.hold.isEmpty())
         findings.add(Code::UpgradeHeld, Regression::nodesOf(plannedWork.hold, file), plannedWork.hold);
+    if (const QJsonObject &stop = plannedWork.stop; !stop.isEmpty())
+        findings.add(stop.contains(u"cutsOff") ? Severity::Critical : Severity::Warning, Code::UpgradeStopped,
+                     Regression::nodesOf(stop, file), stop);
     return std::move(findings.proposed);
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/soak/Aside.h"
 #include "support/FakeHosts.h"
 #include "support/FixtureClusters.h"
 #include "support/WaitFor.h"
@@ -57,6 +58,8 @@ public:
                       .send =
                           [this](const QString &line, const Rehearsal::Done &answer) {
                               commands << line;
+                              if (session().goAhead() && refusal.isEmpty())
+                                  perform();
                               answer(refusal.isEmpty() ? Result<QString>(u"ok"_s) : Error{u"refused"_s, refusal});
                           }},
             m_hasLogins ? &hosts : nullptr);
@@ -110,6 +113,25 @@ public:
             answer();
         }
         return wanted.isEmpty() ? session().state().phase == RolloutPhase::Completed : step() == wanted;
+    }
+
+    /// Gives the go-ahead for what is left, as a rehearsal.
+    void giveGoAhead()
+    {
+        ASSERT_TRUE(isBuiltIn);
+        session().run(session().scope().value());
+    }
+
+    /// Lets the run go on until it stops or gets to this step. The simulated cluster acts out what it is sent.
+    void letRun(const QString &until = {})
+    {
+        for (int i = 0; i < 400 && (until.isEmpty() || step() != until) && !session().state().isOver(); ++i) {
+            const RunStop *stop = session().stop();
+            if (stop && stop->lasts() && !soak::setsAside(*session().state().current()))
+                return;
+            sweep();
+            clock().advance(1ms);
+        }
     }
 
     /// Upgrades to a version that breaks uploads, up to the question whether the cause is fixed.

@@ -125,6 +125,7 @@ rollcall_schedule(session typed ${isolated} ${here}/scripts/program/session ${pr
 set(hosts ${here}/scripts/program/hosts ${program})
 rollcall_schedule(hosts.window typed ${hosts} Upgrade Trouble)
 rollcall_schedule(hosts.terminal hosts ${hosts} Terminal)
+rollcall_schedule(hosts.run hosts ${hosts} Run)
 rollcall_schedule(hosts.systemd hosts ${hosts} Systemd)
 rollcall_schedule(hosts.maintain hosts ${hosts} Maintain)
 rollcall_schedule(hosts.configuration hosts ${hosts} Configuration)

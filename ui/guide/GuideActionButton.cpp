@@ -16,7 +16,7 @@ GuideActionButton::GuideActionButton(const Theme &theme, RepeatGuard &guard, QWi
     : QWidget(parent),
       m_guard(guard),
       m_waiting(new Label(theme, Label::Role::Muted, {}, this)),
-      m_more(newButton(tr("More"), u"guideMore"_s, ButtonRole::Plain, this)),
+      m_more(newButton(tr("More"), u"guideMore"_s, ButtonRole::Plain, parent)),
       m_primary(newButton({}, u"guidePrimary"_s, ButtonRole::Primary, this))
 {
     m_primary->installEventFilter(this);
@@ -30,7 +30,6 @@ GuideActionButton::GuideActionButton(const Theme &theme, RepeatGuard &guard, QWi
     line->setSpacing(theme.unit());
     line->addStretch(1); // stays at the right in a row of its own
     line->addWidget(m_waiting);
-    line->addWidget(m_more);
     line->addWidget(m_primary);
     connect(m_primary, &QPushButton::clicked, this, [this] { want(m_actions.front()); });
 }
@@ -48,10 +47,12 @@ void GuideActionButton::setChoices(std::vector<GuideAction> actions)
     m_actions = std::move(actions);
     const auto shown = [](QString text) { return text.replace(u'&', u"&&"_s); };
     m_waiting->setTextOrHide(waiting);
-    setButtonRole(m_primary, waiting.isEmpty() ? ButtonRole::Primary : ButtonRole::Plain);
+    setButtonRole(m_primary, waiting.isEmpty() && m_actions.front().mayLead ? ButtonRole::Primary : ButtonRole::Plain);
     m_primary->setText(shown(m_actions.front().text));
     m_more->menu()->clear();
     for (const GuideAction &action : m_actions) {
+        if (action.id == "export"_L1)
+            m_more->menu()->addSeparator();
         QAction *entry = m_more->menu()->addAction(shown(action.text), this, [this, action] { want(action); });
         entry->setObjectName(action.id + u':' + action.subject);
     }

@@ -11,7 +11,7 @@ namespace rollcall {
 class Label;
 class RepeatGuard;
 
-/// The one primary button of a step, with the other actions in a menu beside it. While there is nothing to do but wait,
+/// The one primary button of a step, with the other actions in a menu. While there is nothing to do but wait,
 /// it offers `check`, and so keeps the focus.
 class GuideActionButton final : public QWidget
 {
@@ -20,6 +20,8 @@ class GuideActionButton final : public QWidget
 public:
     GuideActionButton(const Theme &theme, RepeatGuard &guard, QWidget *parent);
 
+    /// The menu's button, for the owner to place where the primary one's changing text does not move it.
+    QPushButton *moreButton() const { return m_more; }
     /// The first is the primary one.
     void setChoices(std::vector<GuideAction> actions);
 

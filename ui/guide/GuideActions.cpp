@@ -1,22 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does on the guide page.
-#include "alerts/ClusterAlerts.h"
-#include "guide/plan/Disruption.h"
 #include "guide/plan/PlanWording.h"
+#include "guide/plan/Stages.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "platform/SavedFile.h"
 #include "trust/HostAgreement.h"
-#include "ui/guide/GuideForm.h"
+#include "ui/guide/GoAheadDialog.h"
 #include "ui/guide/GuidePage.h"
 #include "ui/guide/GuideSheetView.h"
-#include "ui/guide/GuideStepsModel.h"
 #include "ui/guide/TrialDialog.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
-#include "ui/parts/Stepper.h"
 #include "ui/widgets/HostConsent.h"
 
 #include <QApplication>
@@ -80,7 +77,7 @@ void GuidePage::act(const QString &action, const QString &row)
         return;
     if (action == "stage"_L1 || action == "finish"_L1)
         m_draft.setVersion(row);
-    else if (action == "try"_L1 || action == "result"_L1 || action == "forget"_L1)
+    else if (action == "result"_L1 || action == "forget"_L1)
         changeTrial(action);
     else if (action == "continue"_L1)
         report(m_guide.resume(m_cluster, row));
@@ -104,13 +101,19 @@ void GuidePage::act(const QString &action, const QString &row)
         stopRun(action == "abandon"_L1);
     else if (action == "drain"_L1)
         report(session()->rollout().setAside());
-    else if (action == "current"_L1)
-        m_steps->setCurrentIndex(m_stepsModel->currentCell());
+    else if (action == "run-all"_L1)
+        runRest();
+    else if (action == "go-on"_L1 && session()->goAhead())
+        session()->goAhead()->goOn();
+    else if (action == "by-hand"_L1)
+        session()->endRun();
+    else if (action == "export"_L1)
+        exportReport();
     else if (action == "resume"_L1 || action == "deny"_L1)
         pauseOrResume();
-    else if (action == "rollback"_L1)
-        rollBack();
-    else if (action == "confirm"_L1 || action == "fixed"_L1)
+    else if (action == "abort"_L1)
+        abort();
+    else if (action == "confirm"_L1)
         report(session()->rollout().confirm(row));
     else if (action == "prove"_L1)
         prove(row);
@@ -152,43 +155,6 @@ void GuidePage::changeTrial(const QString &action)
     }
 }
 
-void GuidePage::start()
-{
-    if (!m_draft.steps() || !m_draft.objection().isEmpty())
-        return;
-    const ClusterFile &file = *m_clusters.state(m_cluster)->file;
-    const bool isProduction = file.environment == ClusterFile::Environment::Production;
-    const PlanOutline outline = m_draft.outline();
-    QStringList answers;
-    for (const PlanOutline::Line &line : outline.circumstances)
-        answers << line.text + u'\n';
-    for (const PlanOutline::Line &line : outline.answers)
-        answers << (QStringList{line.text} + line.details).join(u"\n    "_s);
-    Prompts::Confirmation question{.title = tr("Start"),
-                                   .text = answers.join(u'\n') + u"\n\n"_s + guide_words::text(m_draft.steps()->title),
-                                   .confirm = tr("&Start"),
-                                   .typed = isProduction ? file.name : QString()};
-    if (ClusterAlerts *alerts = m_cluster.alerts())
-        question.text = (alerts->plans().warnings(words::wording().language()) << question.text).join(u"\n\n");
-    Prompts::Confirmation::Section warnings{tr("Warnings"), {}};
-    for (const Check &check : outline.checks) {
-        if (check.result == Check::Result::Fail)
-            warnings.lines << check.message;
-    }
-    std::ranges::transform(outline.warnings, std::back_inserter(warnings.lines), &PlanOutline::Line::text);
-    if (!warnings.lines.isEmpty())
-        question.sections.push_back(std::move(warnings));
-    if (const int open = m_draft.openTasks(); open > 0)
-        question.sections.push_back(
-            {tr("Before the upgrade"), {tr("%n task(s) are not ticked as done.", nullptr, open)}});
-    const auto begin = [this, plan = *m_draft.steps()] { report(m_guide.start(m_cluster, plan, m_form->soak())); };
-    if (isProduction || m_draft.isUpgrade() || hasDowntime(m_draft.prepared()->plan) ||
-        disruptionOf(m_draft.prepared()->plan) || !question.sections.empty())
-        m_prompts.confirm(this, question, begin);
-    else
-        begin();
-}
-
 void GuidePage::rehearse()
 {
     if (!session()->state().current())
@@ -200,7 +166,7 @@ void GuidePage::rehearse()
         page->report(done);
         if (!done)
             page->m_rehearsed.clear();
-        page->showSelectedStep();
+        page->showStep();
         if (done && cluster.isOpen()) {
             Q_EMIT page->announced(tr("Done on the built-in cluster."));
             page->m_clusters.probeNow(cluster, {});
@@ -221,7 +187,7 @@ void GuidePage::prove(const QString &gate)
         return;
     }
     m_sheet->clearField(gate);
-    m_conditions->clearField(gate);
+    m_question->clearField(gate);
     Q_EMIT announced(guide_words::text(proof.value().evidence));
 }
 
@@ -255,6 +221,7 @@ void GuidePage::abort()
     const GuideSession *running = session();
     if (!running)
         return;
+    const std::function<void()> goOn = haltRun();
     session()->runner().dropUnsent();
     if (running->state().openRun())
         return report(Error{{}, tr("A command is still running. Wait for it or stop it before you abort.")});
@@ -266,7 +233,9 @@ void GuidePage::abort()
         .text = tr("End this procedure? It cannot be continued. The commands for undoing it are shown next."),
         .confirm = tr("&Abort"),
         .typed = {},
-        .sections = withLosses({tr("To be undone, in this order"), lines}, running->rollout())};
+        .sections = withLosses({tr("To be undone, in this order"), lines}, running->rollout()),
+        .refused = goOn,
+        .destroys = true};
     m_prompts.askReason(this, question, tr("Reason (optional)"), 0, [this](const QString &reason) {
         if (GuideSession *session = m_guide.of(m_cluster))
             report(session->rollout().abort(reason));
@@ -277,14 +246,26 @@ void GuidePage::rollBack()
 {
     if (!session())
         return;
-    const Result<ProcedurePlan> back = planRollback(session()->state(), *m_clusters.state(m_cluster));
-    if (!back)
+    const std::function<void()> goOn = haltRun();
+    if (!session()->state().isOver() && session()->state().openRun())
+        return report(Error{{}, tr("A command is still running. Wait for it or stop it, then roll back.")});
+    const Result<ProcedurePlan> back = session()->wayBack();
+    if (!back) {
+        goOn();
         return report(back.error());
+    }
+    // What Rollcall ran by itself, it also takes back by itself.
+    std::optional<RunScope> scope;
+    if (const Result<RunScope> all =
+            RunScope::of(back.value(), 0, *m_clusters.state(m_cluster), m_guide.isRehearsal(m_cluster));
+        all && session()->goAhead())
+        scope = all.value();
     QStringList lines;
-    for (const ProcedureStep &step : back.value().steps)
-        lines << guide_words::text(step.title);
-    QStringList text{
-        tr("This ends the procedure, and guides you back step by step. Nothing runs without your consent.")};
+    for (const StepStage &stage : stagesOf(back.value()))
+        lines << effectOf(stage, back.value(), words::wording().language());
+    QStringList text;
+    if (!scope)
+        text << tr("This ends the procedure, and guides you back step by step. Nothing runs without your consent.");
     if (const std::vector<GuideText> notices = lossNotices(back.value());
         !notices.empty() && guide_sections::losses(session()->rollout()).rows.empty())
         text.prepend(guide_words::text(notices.front()));
@@ -298,16 +279,24 @@ void GuidePage::rollBack()
         sections.insert(sections.begin(), {guide_words::text(advice->headline), {}});
         std::ranges::transform(advice->details, std::back_inserter(sections.front().lines), guide_words::text);
     }
-    m_prompts.confirm(this,
-                      {.title = guide_words::text(back.value().title),
-                       .text = text.join(u' '),
-                       .confirm = tr("&Roll Back"),
-                       .typed = {},
-                       .sections = sections},
-                      [this, running = QPointer(session())] {
-                          if (running)
-                              report(m_guide.rollBack(running->cluster()));
-                      });
+    Prompts::Confirmation question{.title = guide_words::text(back.value().title),
+                                   .text = text.join(u' '),
+                                   .confirm = tr("&Roll Back"),
+                                   .typed = {},
+                                   .sections = sections,
+                                   .refused = goOn,
+                                   .destroys = true};
+    if (scope)
+        addGoAhead(question, *scope);
+    m_prompts.confirm(this, question, [this, running = QPointer(session()), scope] {
+        if (!running)
+            return;
+        const ClusterKey cluster = running->cluster();
+        const Result<void> turned = m_guide.rollBack(cluster);
+        report(turned);
+        if (turned && scope)
+            m_guide.of(cluster)->run(*scope);
+    });
 }
 
 void GuidePage::readHosts(bool mayAsk)

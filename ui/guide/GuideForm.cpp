@@ -215,6 +215,11 @@ void GuideForm::setInstallAsked(bool isAsked)
     m_install->parentWidget()->setVisible(isAsked);
 }
 
+bool GuideForm::isInstallAsked() const
+{
+    return !m_install->parentWidget()->isHidden();
+}
+
 void GuideForm::setKeys(const QStringList &keys)
 {
     m_keys->setText(keys.join(u", "_s));

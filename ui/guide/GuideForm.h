@@ -29,6 +29,7 @@ public:
     Milliseconds soak() const;
     /// Shows the question for the way of installation, or hides it if the cluster's file answers it.
     void setInstallAsked(bool isAsked);
+    bool isInstallAsked() const;
     /// As if the user had typed them.
     void setKeys(const QStringList &keys);
     /// The built-in cluster gets a soak time of seconds.

@@ -3,16 +3,14 @@
 #include "ui/guide/GuidePage.h"
 
 #include "alerts/ClusterAlerts.h"
-#include "cluster/Roles.h"
 #include "guide/plan/ConfigSource.h"
-#include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/Standing.h"
 #include "guide/rollout/StepAdvice.h"
 #include "ui/guide/GuideActionButton.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
-#include "ui/guide/GuideStepsModel.h"
 #include "ui/guide/ReleasesButton.h"
 #include "ui/guide/RepeatGuard.h"
 #include "ui/guide/SheetColumn.h"
@@ -22,7 +20,6 @@
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/Label.h"
-#include "ui/parts/Stepper.h"
 #include "ui/widgets/GuideMarkView.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/Speech.h"
@@ -66,12 +63,21 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
     m_conditions = new GuideSheetView(m_theme, this);
     m_conditions->setObjectName(u"guideConditions"_s);
     m_conditions->setAccessibleName(tr("Conditions"));
+    m_question = new GuideSheetView(m_theme, this);
+    m_question->setObjectName(u"guideQuestion"_s);
+    m_question->setAccessibleName(tr("Question"));
+    m_side = new QWidget(this);
+    auto *side = new QVBoxLayout(m_side);
+    side->setContentsMargins(0, 0, 0, 0);
+    side->setSpacing(m_theme.gap());
+    side->addWidget(m_conditions, 1);
+    side->addWidget(m_question);
     m_column->sheets()->addWidget(m_sheet, 16);
-    m_column->sheets()->addWidget(m_conditions, 7);
+    m_column->sheets()->addWidget(m_side, 7);
     makeFooter();
 
-    for (const GuideSheetView *sheet : {m_sheet, m_conditions})
-        connect(sheet, &GuideSheetView::fieldChanged, this, &GuidePage::showSelectedStep);
+    for (const GuideSheetView *sheet : {m_sheet, m_question})
+        connect(sheet, &GuideSheetView::fieldChanged, this, &GuidePage::showStep);
     connect(m_sheet, &GuideSheetView::answered, &m_draft, &GuideDraft::setAnswer);
 
     connect(&guide, &GuideSessions::changed, this, [this](ClusterKey cluster) {
@@ -81,10 +87,6 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
     connect(&m_draft, &GuideDraft::changed, this, [this] {
         if (m_cluster.isOpen() && !session())
             showPlan();
-    });
-    connect(m_steps, &Stepper::stepChosen, this, [this] {
-        showSelectedStep();
-        m_sheet->toTop();
     });
     connect(m_sheet, &GuideSheetView::copyWanted, this, &GuidePage::copy);
     connect(m_sheet, &GuideSheetView::actionWanted, this, &GuidePage::act);
@@ -103,26 +105,39 @@ void GuidePage::makeHeader()
     m_releases = new ReleasesButton(m_theme, {}, this);
     connect(m_releases, &ReleasesButton::updated, &m_draft, &GuideDraft::reloadRules);
     m_mark = new GuideMarkView(m_theme, this);
-    m_summary = new Label(m_theme, Label::Role::Muted, {}, this);
+    m_summary = new Label(m_theme, Label::Role::Title, {}, this);
     m_summary->setObjectName(u"guideSummary"_s);
+    m_detail = new Label(m_theme, Label::Role::Muted, {}, this);
+    m_detail->setObjectName(u"guideDetail"_s);
+    m_change = newButton(tr("&Change"), u"guideChange"_s, ButtonRole::Link, this);
+    m_change->setToolTip(tr("Choose another version or procedure"));
+    connect(m_change, &QPushButton::clicked, this, [this] {
+        m_isChoosing = true;
+        showPlan();
+        m_form->setFocus();
+    });
     m_position = new Label(m_theme, Label::Role::Muted, {}, this);
     m_position->setObjectName(u"guidePosition"_s);
     m_position->setWordWrap(false);
-    m_stepsModel = new GuideStepsModel(this);
-    m_steps = new Stepper(m_theme, *m_stepsModel, this);
-    m_steps->setObjectName(u"guideSteps"_s);
-    m_steps->setAccessibleName(tr("Steps"));
+    m_answers = new GuideSheetView(m_theme, this);
+    m_answers->setObjectName(u"guideAnswers"_s);
+    m_answers->setAccessibleName(tr("In short"));
 
     auto *line = new QHBoxLayout;
     line->addWidget(m_mark, 0, Qt::AlignTop);
-    line->addWidget(m_summary, 1);
+    auto *texts = new QVBoxLayout;
+    texts->setSpacing(m_theme.unit(0.25));
+    texts->addWidget(m_summary);
+    texts->addWidget(m_detail);
+    line->addLayout(texts, 1);
     m_summary->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     line->addWidget(m_releases, 0, Qt::AlignTop);
+    line->addWidget(m_change, 0, Qt::AlignTop);
     line->addWidget(m_position, 0, Qt::AlignTop);
     QVBoxLayout *card = m_column->top()->body();
-    card->addWidget(m_form);
     card->addLayout(line);
-    card->addWidget(m_steps);
+    card->addWidget(m_form);
+    card->addWidget(m_answers);
 }
 
 void GuidePage::makeFooter()
@@ -138,17 +153,23 @@ void GuidePage::makeFooter()
         add(tr("&Pause"), u"guidePause"_s, tr("No step begins or ends until you resume"), &GuidePage::pauseOrResume);
     m_rollBack =
         add(tr("Roll Back…"), u"guideRollBack"_s, tr("Be guided back to where this began"), &GuidePage::rollBack);
-    m_abort = add(tr("A&bort…"), u"guideAbort"_s, tr("End the procedure, and see what remains to be undone"),
-                  &GuidePage::abort);
-    setButtonRole(m_abort, ButtonRole::Destructive);
+    // As wide as either of its texts, so that the buttons after it keep their places.
+    for (const QString &text : {tr("&Resume"), tr("&Pause")}) {
+        m_pause->setText(text);
+        m_pause->setMinimumWidth(std::max(m_pause->minimumWidth(), m_pause->sizeHint().width()));
+    }
+    m_primary = new GuideActionButton(m_theme, *m_guard, this);
+    row->addWidget(m_primary->moreButton());
     m_export = add(tr("&Export…"), u"guideExport"_s, {}, &GuidePage::exportPlan);
+    m_try = add(tr("Try on a Copy…"), u"guideTry"_s, tr("Measure the migrations on a backup, away from production"),
+                [this] { changeTrial(u"try"_s); });
     row->addStretch();
-    m_start = add(tr("&Start…"), u"guideStart"_s, {}, &GuidePage::start);
+    m_start = add(tr("&Step by Step"), u"guideStart"_s, {}, [this] { start(false); });
+    m_run = add({}, u"guideRun"_s, {}, [this] { start(true); });
     m_close = add(tr("&New Procedure"), u"guideClose"_s, tr("Close this report. The journal is kept."),
                   [this] { m_guide.close(m_cluster); });
-    for (QPushButton *button : {m_start, m_close})
+    for (QPushButton *button : {m_start, m_run, m_close})
         setButtonRole(button, ButtonRole::Primary)->installEventFilter(m_guard);
-    m_primary = new GuideActionButton(m_theme, *m_guard, this);
     row->addWidget(m_primary);
     connect(m_primary, &GuideActionButton::actionWanted, this, &GuidePage::act);
     connect(m_primary, &GuideActionButton::enterIgnored, this,
@@ -160,7 +181,7 @@ void GuidePage::makeFooter()
 
 void GuidePage::focusPrimary()
 {
-    for (QWidget *each : std::initializer_list<QWidget *>{m_primary, m_close, m_start, m_form, m_sheet}) {
+    for (QWidget *each : std::initializer_list<QWidget *>{m_primary, m_close, m_run, m_start, m_form, m_sheet}) {
         if (!each->isHidden() && each->isEnabled())
             return each->setFocus();
     }
@@ -168,13 +189,14 @@ void GuidePage::focusPrimary()
 
 QString GuidePage::pasted(const QString &gate) const
 {
-    return (m_conditions->isHidden() ? m_sheet : m_conditions)->fieldText(gate);
+    return (m_side->isHidden() ? m_sheet : m_question)->fieldText(gate);
 }
 
 void GuidePage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster)) {
         m_announced.clear();
+        m_isChoosing = false;
         m_sheet->toTop();
     }
     refresh();
@@ -240,19 +262,22 @@ void GuidePage::tick()
 void GuidePage::resizeEvent(QResizeEvent *event)
 {
     Page::resizeEvent(event);
-    m_steps->setMostRows(std::max(1, (height() - m_theme.unit(40)) / m_theme.unit(9)));
-    showSelectedStep();
+    m_answers->fitHeight(height() / 3);
+    showStep();
 }
 
-void GuidePage::setSummary(GuideMark mark, const QString &text)
+void GuidePage::setSummary(GuideMark mark, const QString &text, const QString &detail)
 {
     m_mark->setVisible(mark != GuideMark::None);
     m_mark->setMark(mark);
-    // The steps of a running procedure are announced with their titles.
-    if (isVisible() && !m_steps->isVisible() && text != m_summary->text())
+    // The steps of a procedure are announced with their titles.
+    if (isVisible() && (m_position->isHidden() || (session() && session()->stop())) && text != m_summary->text())
         speech::say(*this, text);
-    m_summary->setRole(mark == GuideMark::Bad ? Label::Role::Strong : Label::Role::Muted);
+    m_summary->setRole(mark == GuideMark::None                   ? Label::Role::Muted
+                       : session() || mark == GuideMark::Unknown ? Label::Role::Title
+                                                                 : Label::Role::Heading);
     m_summary->setText(text);
+    m_detail->setTextOrHide(detail);
 }
 
 void GuidePage::showControls()
@@ -260,26 +285,29 @@ void GuidePage::showControls()
     const GuideSession *running = session();
     const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
+    const bool isUnderWay = running && !isOver;
     using enum SheetColumn::Width;
     m_column->setWidth(!running ? ThreeColumns : isOver ? Prose : Full);
-    m_position->setVisible(running && !isOver);
-    m_column->top()->setTitle(isOver ? guide_words::text(running->state().plan->title) : QString());
-    m_form->setVisible(isOpen && !running);
-    if (running || !isOpen)
+    for (QWidget *each : std::initializer_list<QWidget *>{m_position, m_pause, m_primary, m_primary->moreButton()})
+        each->setVisible(isUnderWay);
+    if (running || !isOpen) {
         m_releases->setProduct({});
-    m_steps->setVisible(running && !isOver);
+        for (QWidget *each : std::initializer_list<QWidget *>{m_form, m_change, m_answers, m_try})
+            each->hide();
+    }
     m_start->setVisible(isOpen && !running);
-    m_pause->setVisible(running && !isOver);
-    m_abort->setVisible(running && !isOver);
+    m_run->setVisible(isOpen && !running);
     m_close->setVisible(isOver);
-    m_primary->setVisible(running && !isOver);
-    m_rollBack->setVisible(running && !guide_sections::asksWhetherFixed(running->rollout()) &&
-                           (running->state().plan->request.undo.isEmpty()
-                                ? !isOver || !stepsToUndo(running->state()).empty()
-                                : running->state().phase == RolloutPhase::Aborted));
-    if (!running || isOver)
-        m_conditions->hide();
-    m_export->setVisible(isOpen);
+    const bool canGoBack =
+        running && (running->state().plan->isRollback() ? running->state().phase == RolloutPhase::Aborted
+                                                        : !stepsToUndo(running->state()).empty());
+    m_rollBack->setVisible(isUnderWay || canGoBack);
+    m_rollBack->setEnabled(canGoBack);
+    setButtonRole(m_rollBack,
+                  isUnderWay && guide_sections::leadsBack(*running) ? ButtonRole::Primary : ButtonRole::Plain);
+    if (!isUnderWay)
+        m_side->hide();
+    m_export->setVisible(isOpen && !isUnderWay);
     if (running)
         m_export->setText(tr("&Export…"));
 }
@@ -290,12 +318,15 @@ void GuidePage::refresh()
     const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
     // Before its button vanishes, or Qt passes the focus on to whatever comes next, such as Abort.
-    const bool isNewPhase = m_form->isHidden() == (isOpen && !running) || m_close->isHidden() == isOver;
+    const bool isNewPhase = m_start->isHidden() == (isOpen && !running) || m_close->isHidden() == isOver;
     const bool movesFocus = isNewPhase && isVisible() && isAncestorOf(window()->focusWidget());
     if (movesFocus)
         m_sheet->setFocus();
-    if (!running)
+    if (!running) {
         m_announced = m_rehearsed = QString();
+        m_named.erase(m_cluster);
+    }
+    m_isChoosing |= isOver; // the next one is seldom the same
     showControls();
     QStringList notices = running ? running->troubles() : QStringList();
     if (ClusterAlerts *alerts = isOver ? nullptr : m_cluster.alerts())
@@ -308,8 +339,8 @@ void GuidePage::refresh()
         m_sheet->setSections({{.rows = {{.id = u"file"_s, .actions = {{u"open"_s, tr("Open a Cluster…")}}}}}});
     } else if (!running) {
         // This leads to showPlan().
-        m_draft.setState(m_cluster, m_clusters.state(m_cluster), m_guide.trial(m_cluster),
-                         m_guide.rollbacks(m_cluster));
+        m_draft.setState(m_cluster, m_clusters.state(m_cluster), m_guide.trial(m_cluster), m_guide.rollbacks(m_cluster),
+                         m_guide.times());
         if (isVisible() && !m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, cluster()) != m_cluster)
             readHosts(false);
     } else if (isOver) {
@@ -337,28 +368,42 @@ void GuidePage::showPlan()
     m_form->setRehearsal(m_guide.isRehearsal(m_cluster));
     m_releases->setProduct(m_draft.isUpgrade() ? state.file->product : QString());
     const QString objection = m_draft.objection();
-    const PlanWording wording(words::wording());
-    const QString decision = m_draft.outline().verdict;
     const bool isBadTime = m_draft.reason(PlanReason::Kind::NotNow) != nullptr;
     if (m_draft.reason(PlanReason::Kind::NothingToDo))
-        setSummary(GuideMark::Good, decision);
+        setSummary(GuideMark::Good, objection);
     else if (!objection.isEmpty())
         setSummary(m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection);
-    else if (m_draft.plan())
-        setSummary(isBadTime ? GuideMark::Bad : markOf(m_draft.decision()),
-                   tr("%1: %2").arg(wording.title(*m_draft.plan()), decision));
     else
-        setSummary(markOf(m_draft.decision()), tr("%1: %2").arg(guide_words::text(m_draft.steps()->title), decision));
+        setSummary(isBadTime ? GuideMark::Bad : markOf(m_draft.decision()), guide_words::verdict(m_draft));
+    // Only an upgrade that is ready needs no choice.
+    m_isChoosing |= !state.isFirstSweep && !m_draft.isChecking() &&
+                    (!m_draft.isUpgrade() || (!objection.isEmpty() && m_draft.decision() == Plan::Decision::Refuse) ||
+                     m_draft.reason(PlanReason::Kind::NothingToDo) || !m_draft.plan());
+    m_form->setVisible(m_isChoosing || m_form->isInstallAsked());
+    m_change->setVisible(m_form->isHidden());
+    const GuideSection answers = guide_sections::answers(m_draft);
+    m_answers->setVisible(!answers.rows.empty());
+    m_answers->setSections({answers}, GuideSheetView::Look::Bare);
+    m_answers->fitHeight(height() / 3);
 
-    m_start->setText(isBadTime && objection.isEmpty() ? tr("&Start Anyway…")
-                     : m_draft.isFinishing()          ? m_draft.offerToFinish()
-                     : m_draft.isUpgrade()            ? tr("&Start Upgrade…")
-                                                      : tr("&Start…"));
+    const bool mayRun = m_guide.mayRun(m_cluster);
+    m_run->setText(isBadTime && objection.isEmpty() ? tr("R&un Anyway…")
+                   : m_draft.isFinishing()          ? m_draft.offerToFinish()
+                   : m_draft.isUpgrade()            ? tr("R&un the Upgrade…")
+                                                    : tr("R&un…"));
     m_export->setText(tr("&Export Plan…"));
-    if (!objection.isEmpty() && m_start->hasFocus())
+    if (!objection.isEmpty() && (m_start->hasFocus() || m_run->hasFocus()))
         m_sheet->setFocus();
     m_start->setEnabled(objection.isEmpty());
+    m_run->setEnabled(objection.isEmpty() && mayRun);
+    setButtonRole(m_start, mayRun ? ButtonRole::Plain : ButtonRole::Primary);
+    setButtonRole(m_run, mayRun ? ButtonRole::Primary : ButtonRole::Plain);
     m_start->setToolTip(objection.isEmpty() ? tr("Begin with the first step; nothing is changed by this") : objection);
+    m_run->setToolTip(!objection.isEmpty() ? objection
+                      : mayRun             ? tr("Shows all commands, asks once, and then runs them")
+                                           : tr("To run the steps, Rollcall needs ssh logins. Add them in Setup."));
+    m_try->setVisible(m_draft.prepared() && m_draft.prepared()->canBeTried &&
+                      !m_draft.reason(PlanReason::Kind::NothingToDo));
     m_export->setToolTip(tr("Plan, checks and steps as Markdown, for the change ticket"));
 
     std::vector<GuideSection> sections;
@@ -373,80 +418,80 @@ void GuidePage::showProgress(GuideSession &session)
 {
     const RolloutState &state = session.state();
     m_pause->setText(state.isPaused ? tr("&Resume") : tr("&Pause"));
-    m_export->setToolTip(tr("The report so far as HTML, or as JSON if the file's name ends in .json"));
-    const ClusterStatePtr cluster = m_clusters.state(m_cluster);
-    const bool hasMoved = m_stepsModel->setState(state, *cluster);
-    if (hasMoved) {
-        m_guard->restart();
-        m_steps->setCurrentIndex(m_stepsModel->currentCell());
-    }
     const QString position = guide_words::position(state.step, state.plan->steps.size());
     m_position->setText(position);
-    QStringList parts{guide_words::text(state.plan->title)};
-    if (state.isPaused)
-        parts << tr("paused");
-    if (const std::optional<TimeRange> left = session.rollout().timeLeft();
-        left && left->least >= std::chrono::seconds(1))
-        parts << tr("%1 left for the other nodes").arg(guide_words::range(*left));
-    const auto isForUsers = [&state](const TargetStatePtr &target) {
-        return servesUsers(target->settings) && state.plan->nodes.contains(target->settings.name);
-    };
-    const auto serving = std::ranges::count_if(cluster->targets, [&](const TargetStatePtr &target) {
-        const QString &name = target->settings.name;
-        const Known<HealthFact> *health = newestHealth(target->facts);
-        const bool isAway = isOutOfProxy(state, name);
-        const bool isLeftOut = std::ranges::any_of(target->findings, [](const Finding &finding) {
-            return finding.code == Code::ProxyNodeNotReached && finding.severity != Severity::Info;
-        });
-        return isForUsers(target) && !isAway && !isLeftOut && target->facts.reachability.isLive() && health &&
-               health->value.healthy != false;
-    });
-    if (const auto all = std::ranges::count_if(cluster->targets, isForUsers); all > 0)
-        parts.insert(1, tr("nodes serving: %1 of %2").arg(serving).arg(all));
-    if (session.rollout().impact().requests > 0)
-        parts << guide_words::text(session.rollout().impact().requestsText());
-    std::optional<StepAdvice> hazard = outageOf(session.rollout());
-    if (!hazard)
-        hazard = hazardOf(session.rollout());
-    if (hazard && (session.rollout().outage() || !guide_sections::asksWhetherFixed(session.rollout())))
-        parts.first() = guide_words::text(hazard->headline);
-    setSummary(hazard           ? GuideMark::Bad
-               : state.isPaused ? GuideMark::Warning
-                                : GuideMark::Waiting,
-               parts.join(u" · "_s));
-    if (const ProcedureStep *step = state.current()) {
-        const QString announcement = tr("%1: %2").arg(position, guide_words::text(step->title));
-        if (m_announced != announcement) {
-            m_marks.clear();
-            speech::say(*this, announcement);
-            m_sheet->toTop();
-        }
-        m_announced = announcement;
-        sayConditions(session);
+    sayProgress(session);
+    const QString announcement =
+        state.current() ? tr("%1: %2").arg(position, guide_words::text(state.current()->title)) : m_announced;
+    const bool hasMoved = std::exchange(m_announced, announcement) != announcement;
+    if (hasMoved) {
+        m_guard->restart();
+        m_marks.clear();
+        speech::say(*this, announcement);
+        m_sheet->toTop();
     }
-    showSelectedStep();
+    showStep();
     // A sheet gets the focus when the line that had it is gone.
-    if (hasMoved && (m_sheet->hasFocus() || m_conditions->hasFocus()))
+    if (hasMoved && (m_sheet->hasFocus() || m_conditions->hasFocus() || m_question->hasFocus()))
         focusPrimary();
 }
 
+void GuidePage::sayProgress(const GuideSession &session)
+{
+    const Rollout &rollout = session.rollout();
+    const RolloutState &state = session.state();
+    const QString title = guide_words::text(state.plan->title);
+    if (const RunStop *stop = session.stop(); stop && !state.isPaused) {
+        const bool isBad = stop->kind < RunStop::Kind::Cleared;
+        const QString reason =
+            guide_words::text(stop->kind == RunStop::Kind::Question ? state.plan->title : stop->advice.headline);
+        return setSummary(isBad ? GuideMark::Bad : GuideMark::Warning,
+                          isBad                                   ? tr("The run has stopped. %1").arg(reason)
+                          : stop->kind == RunStop::Kind::Question ? tr("The run waits for your answer.")
+                                                                  : reason,
+                          guide_words::text(usersNow(rollout)));
+    }
+    QStringList parts;
+    if (session.goAhead() && !state.isPaused)
+        parts << (session.goAhead()->isCheckingLogins()
+                      ? tr("Rollcall is trying the logins")
+                      : tr("Rollcall is running the steps, and stops at anything unexpected"));
+    if (const ServingNodes serving = servingNodes(state, *m_clusters.state(m_cluster)); serving.of > 1)
+        parts << tr("nodes serving: %1 of %2").arg(serving.names.size()).arg(serving.of);
+    if (rollout.impact().requests > 0)
+        parts << guide_words::text(rollout.impact().requestsText());
+    if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))
+        parts << tr("%1 left").arg(guide_words::range(*left));
+    std::optional<StepAdvice> hazard = session.isRunning() ? std::nullopt : outageOf(rollout);
+    if (!hazard && !session.isRunning() && !guide_sections::asksWhetherFixed(rollout))
+        hazard = hazardOf(rollout);
+    setSummary(hazard           ? GuideMark::Bad
+               : state.isPaused ? GuideMark::Warning
+                                : GuideMark::Waiting,
+               hazard           ? guide_words::text(hazard->headline)
+               : state.isPaused ? tr("%1 (paused)").arg(title)
+                                : title,
+               parts.join(u" · "_s));
+}
+
 /// Says what the current step waits for, and when that changes.
-void GuidePage::sayConditions(const GuideSession &session)
+void GuidePage::sayConditions(const GuideSession &session, const std::vector<GuideSection> &sections)
 {
     if (!QAccessible::isActive() || !isVisible())
         return;
-    std::vector<GuideSection> sections =
-        guide_sections::step(session.rollout(), session.state().step, m_clusters.now());
-    guide_sections::addRuns(sections, session, session.state().step);
     for (const GuideSection &section : sections) {
-        if (section.isFolded || section.id == "overrides"_L1)
+        const bool isMet = section.id == "met"_L1;
+        if ((section.isFolded && !isMet) || section.id == "overrides"_L1 || section.id == "stages"_L1)
             continue;
         QStringList awaited;
         for (const GuideRow &row : section.rows) {
             // Unknown and not yet take turns while the answers come in; both mean waiting.
             const GuideMark mark = row.mark == GuideMark::Unknown ? GuideMark::Waiting : row.mark;
-            const auto before = std::exchange(m_marks[section.id + row.id], {mark, row.actions.size()});
+            const auto before =
+                std::exchange(m_marks[(isMet ? u"unmet"_s : section.id) + row.id], {mark, row.actions.size()});
             const bool isAnswered = mark == GuideMark::Good && session.state().statements.contains(row.id);
+            if (isMet && before.first == GuideMark::None && !isAnswered)
+                continue;
             if (mark != GuideMark::None && before.first == GuideMark::None && !isAnswered)
                 awaited << row.text;
             else if (mark != before.first || row.actions.size() > before.second)
@@ -461,36 +506,42 @@ void GuidePage::sayConditions(const GuideSession &session)
     }
 }
 
-void GuidePage::showSelectedStep()
+void GuidePage::showStep()
 {
     const GuideSession *running = session();
-    if (!running || running->state().isOver() || m_steps->isHidden() || m_stepsModel->rowCount() == 0)
+    if (!running || running->state().isOver() || m_primary->isHidden())
         return;
     const RolloutState &state = running->state();
-    const std::size_t shown =
-        std::min(m_stepsModel->stepAt(m_steps->currentIndex()).value_or(state.step), state.plan->steps.size() - 1);
-    std::vector<GuideSection> sections = guide_sections::step(running->rollout(), shown, m_clusters.now());
-    guide_sections::addRuns(sections, *running, shown);
-    std::vector<GuideSection> conditions;
+    std::vector<GuideSection> sections = guide_sections::progress(*running, m_clusters.now(), m_guide.utc());
+    sayConditions(*running, sections);
+    const auto take = [&sections](auto &&isMeant) {
+        std::vector<GuideSection> taken;
+        std::ranges::copy_if(sections, std::back_inserter(taken), isMeant);
+        std::erase_if(sections, isMeant);
+        return taken;
+    };
+    const auto isQuestion = [](const GuideSection &each) { return each.id == "question"_L1; };
     const bool isWide = width() >= m_theme.unit(100);
-    if (isWide) {
-        std::ranges::copy_if(sections, std::back_inserter(conditions), &GuideSection::isCondition);
-        std::erase_if(sections, std::mem_fn(&GuideSection::isCondition));
-    } else { // the question must be in sight of its button
+    m_side->setVisible(isWide);
+    m_conditions->setSections(isWide ? take(std::mem_fn(&GuideSection::isCondition)) : std::vector<GuideSection>(),
+                              GuideSheetView::Look::OneCard);
+    m_question->setSections(isWide ? take(isQuestion) : std::vector<GuideSection>(), GuideSheetView::Look::OneCard);
+    m_question->setVisible(!m_question->sections().empty());
+    m_question->fitHeight(height() / 2);
+    if (!isWide) { // the question must be in sight of its button
         std::stable_partition(sections.begin(), sections.end(),
-                              [](const GuideSection &each) { return each.id == "why"_L1 || each.id == "question"_L1; });
+                              [](const GuideSection &each) { return each.id != "stages"_L1; });
+        std::stable_partition(sections.begin(), sections.end(),
+                              [&](const GuideSection &each) { return each.id == "why"_L1 || isQuestion(each); });
     }
-    m_conditions->setVisible(isWide);
-    m_conditions->setSections(std::move(conditions), GuideSheetView::Look::OneCard);
     m_sheet->setSections(std::move(sections), GuideSheetView::Look::OneCard);
 
-    std::vector<GuideAction> choices = guide_sections::actions(*running, !m_guide.rehearsal(m_cluster).isEmpty() &&
-                                                                             m_rehearsed != state.current()->id);
+    std::vector<GuideAction> choices =
+        guide_sections::actions(*running, !m_guide.rehearsal(m_cluster).isEmpty() && m_rehearsed != state.current()->id,
+                                m_guide.mayRun(m_cluster));
     if (const GateStatus *question = running->rollout().question(); question && !pasted(question->gate.id).isEmpty())
         std::stable_partition(choices.begin(), choices.end(),
                               [](const GuideAction &each) { return each.id == "prove"_L1; });
-    if (state.current() && shown != state.step)
-        choices = {{u"current"_s, {}, tr("Back to the current step")}};
     m_primary->setChoices(std::move(choices));
 }
 
@@ -499,18 +550,26 @@ void GuidePage::showReport(const GuideSession &session)
     const RolloutState &state = session.state();
     m_export->setToolTip(tr("The report as HTML, or as JSON if the file's name ends in .json"));
     const QString ended = words::moment(state.endedAt);
+    const QString title = guide_words::text(state.plan->title);
     if (state.phase == RolloutPhase::Aborted)
-        setSummary(GuideMark::Bad, state.abortReason.isEmpty()
-                                       ? tr("Aborted at %1.").arg(ended)
-                                       : tr("Aborted at %1: %2").arg(ended, Wording::plain(state.abortReason, 400)));
-    else if (state.overrides.empty() && !inconclusiveOf(state).empty())
-        setSummary(GuideMark::Unknown, tr("Complete at %1. At least one comparison was inconclusive.").arg(ended));
-    else if (state.overrides.empty())
-        setSummary(GuideMark::Good, tr("Complete at %1. Every condition held.").arg(ended));
+        setSummary(GuideMark::Bad,
+                   state.abortReason.isEmpty()
+                       ? tr("Aborted at %1.").arg(ended)
+                       : tr("Aborted at %1: %2").arg(ended, Wording::plain(state.abortReason, 400)),
+                   title);
+    else if (!state.overrides.empty())
+        setSummary(
+            GuideMark::Warning,
+            tr("Complete at %1, with %n overridden condition(s).", nullptr, static_cast<int>(state.overrides.size()))
+                .arg(ended),
+            title);
+    else if (!uncheckedOf(state).empty())
+        setSummary(GuideMark::Unknown, tr("Complete at %1. Some conditions could not be checked.").arg(ended), title);
+    else if (!inconclusiveOf(state).empty())
+        setSummary(GuideMark::Unknown, tr("Complete at %1. At least one comparison was inconclusive.").arg(ended),
+                   title);
     else
-        setSummary(GuideMark::Warning, tr("Complete at %1, with %n overridden condition(s).", nullptr,
-                                          static_cast<int>(state.overrides.size()))
-                                           .arg(ended));
+        setSummary(GuideMark::Good, tr("Complete at %1. Every condition held.").arg(ended), title);
     m_sheet->setSections(guide_sections::report(session.rollout(), m_guide.utc()));
 }
 

@@ -8,6 +8,7 @@
 #include "ui/models/GuideSheet.h"
 
 #include <QMap>
+#include <set>
 
 namespace rollcall {
 
@@ -15,12 +16,10 @@ class GuideActionButton;
 class GuideForm;
 class GuideMarkView;
 class GuideSheetView;
-class GuideStepsModel;
 class Label;
 class ReleasesButton;
 class RepeatGuard;
 class SheetColumn;
-class Stepper;
 
 /// Guides through a procedure on one cluster: first the choices and the plan, then step by step, and finally the
 /// report.
@@ -55,15 +54,22 @@ private:
     void refresh();
     void showPlan();
     void showProgress(GuideSession &session);
-    void showSelectedStep();
-    void sayConditions(const GuideSession &session);
+    void showStep();
+    void sayProgress(const GuideSession &session);
+    void sayConditions(const GuideSession &session, const std::vector<GuideSection> &sections);
     void showReport(const GuideSession &session);
-    void setSummary(GuideMark mark, const QString &text);
+    void setSummary(GuideMark mark, const QString &text, const QString &detail = {});
 
     void act(const QString &action, const QString &row);
     void checkAgain();
     void changeTrial(const QString &action);
-    void start();
+    /// With `runs`, asks for one go-ahead; otherwise the user goes step by step.
+    void start(bool runs);
+    void runRest();
+    /// A production cluster's name, unless it was typed for this procedure; else empty.
+    QString nameToType() const;
+    /// Keeps a run from beginning another step while a dialog is open. The result lets it go on.
+    std::function<void()> haltRun();
     void rehearse();
     void runStep(const QString &action);
     void stopRun(bool isAbandoned);
@@ -92,23 +98,29 @@ private:
     SheetColumn *m_column;
     QPushButton *m_start = nullptr;
     QPushButton *m_pause = nullptr;
-    QPushButton *m_abort = nullptr;
+    QPushButton *m_run = nullptr;
+    QPushButton *m_try = nullptr;
+    QPushButton *m_change = nullptr;
     QPushButton *m_export = nullptr;
     QPushButton *m_close = nullptr;
     GuideMarkView *m_mark = nullptr;
     Label *m_summary = nullptr;
+    Label *m_detail = nullptr;
     Label *m_position = nullptr;
     GuideForm *m_form = nullptr;
     ReleasesButton *m_releases = nullptr;
 
-    GuideStepsModel *m_stepsModel = nullptr;
-    Stepper *m_steps = nullptr;
+    GuideSheetView *m_answers = nullptr;
+    GuideSheetView *m_question = nullptr; ///< above the button that answers it
     GuideSheetView *m_sheet = nullptr;
-    GuideSheetView *m_conditions = nullptr; ///< beside the step, if there is room
+    QWidget *m_side = nullptr; ///< beside the step, if there is room
+    GuideSheetView *m_conditions = nullptr;
     GuideActionButton *m_primary = nullptr;
     QPushButton *m_rollBack = nullptr;
     QString m_rehearsed; ///< the step that was last done on the built-in cluster
     ClusterKey m_hostsRead;
+    std::set<ClusterKey> m_named; ///< whose name was typed for the procedure under way
+    bool m_isChoosing = false;    ///< the form is shown
 };
 
 } // namespace rollcall

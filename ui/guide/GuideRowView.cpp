@@ -39,6 +39,8 @@ GuideRowView::GuideRowView(const Theme &theme, const GuideRow &row, bool isCondi
     }
     m_column->setSpacing(theme.unit(0.25));
     line->addLayout(m_column, 1);
+    if (!row.label.isEmpty())
+        addLabel(row, *line);
     addTexts(row);
     addControls(row);
     if (row.answer)
@@ -55,7 +57,10 @@ GuideRowView::GuideRowView(const Theme &theme, const GuideRow &row, bool isCondi
 GuideRow GuideRowView::frameOf(GuideRow row)
 {
     row.mark = row.mark == GuideMark::None ? GuideMark::None : GuideMark::Good;
-    row.text = row.text.isEmpty() ? QString() : u"-"_s;
+    for (QString *text : {&row.text, &row.label})
+        *text = text->isEmpty() ? QString() : u"-"_s;
+    row.aside.clear();
+    row.isCurrent = false;
     row.details.fill({});
     row.cells.fill({});
     if (row.tick)
@@ -75,7 +80,7 @@ QString GuideRowView::fieldName(const QString &row)
 void GuideRowView::setRow(const GuideRow &row)
 {
     if (m_mark)
-        m_mark->setMark(row.mark, m_isCondition);
+        m_mark->setMark(row.mark, m_isCondition || (m_aside && !row.isCurrent));
     if (m_tick)
         m_tick->setChecked(row.tick.value_or(false));
     if (m_output)
@@ -86,8 +91,13 @@ void GuideRowView::setRow(const GuideRow &row)
         m_details[i]->setText(row.details[i]);
     for (qsizetype i = 0; i < m_cells.size(); ++i)
         m_cells[i]->setText(row.cells[i]);
-    if (!m_cells.isEmpty()) {
+    if (m_label)
+        m_label->setText(row.label);
+    if (m_aside)
+        m_aside->setText(row.aside);
+    if (!m_cells.isEmpty() || m_aside) {
         m_isWorse = row.mark == GuideMark::Bad;
+        m_isCurrent = row.isCurrent;
         update();
     }
     if (!m_text)
@@ -95,9 +105,25 @@ void GuideRowView::setRow(const GuideRow &row)
     m_text->setText(row.text);
     // A row is heard as one line: its mark, its text and its details.
     QWidget *line = m_tick ? static_cast<QWidget *>(m_tick) : m_text;
-    const QString name = speech::sentences(QStringList{guideMarkWord(row.mark), row.text} + row.cells + row.details);
+    const QString name = speech::sentences(QStringList{guideMarkWord(row.mark), row.label, row.text, row.aside} +
+                                           row.cells + row.details);
     if (line->accessibleName() != name)
         line->setAccessibleName(name);
+}
+
+void GuideRowView::addLabel(const GuideRow &row, QBoxLayout &line)
+{
+    m_label = new SheetLine(m_theme, row.isLarge ? Label::Role::Caption : Label::Role::Strong, this);
+    m_label->setProperty(IsReadWithRow, true);
+    if (row.isLarge)
+        return m_column->addWidget(m_label);
+    line.setContentsMargins(m_theme.unit(), m_theme.unit(0.875), m_theme.unit(), m_theme.unit(0.875));
+    m_label->setFixedWidth(m_theme.unit(13));
+    line.insertWidget(line.count() - 1, m_label, 0, Qt::AlignTop);
+    m_aside = new SheetLine(m_theme, Label::Role::Muted, this);
+    m_aside->setProperty(IsReadWithRow, true);
+    m_aside->setWordWrap(false);
+    line.addWidget(m_aside, 0, Qt::AlignTop);
 }
 
 void GuideRowView::addTexts(const GuideRow &row)
@@ -113,6 +139,12 @@ void GuideRowView::addTexts(const GuideRow &row)
         m_details << new SheetLine(m_theme, Label::Role::Caption, this);
         m_details.last()->setProperty(IsReadWithRow, m_text != nullptr);
         m_column->addWidget(m_details.last());
+    }
+    if (!row.code.isEmpty()) {
+        auto *code = new CodeBlock(m_theme, row.code, this);
+        code->setAccessibleName(tr("Quotation"));
+        code->showDiffs();
+        m_column->addWidget(code);
     }
     int number = 0;
     for (const HostScript &script : scriptsOf(row.commands))
@@ -245,9 +277,9 @@ void GuideRowView::paintEvent(QPaintEvent *)
                             Qt::SolidLine, Qt::RoundCap));
         painter.drawLine(QLineF(0, 0, room.width() * m_bar.share, 0).translated(room.left(), height() / 2.0));
     }
-    if (m_isWorse)
-        QPainter(this).fillRect(rect(), m_theme.colours().criticalSoft);
-    if (!m_cells.isEmpty())
+    if (m_isWorse || m_isCurrent)
+        QPainter(this).fillRect(rect(), m_isWorse ? m_theme.colours().criticalSoft : m_theme.colours().accentSoft);
+    if (!m_cells.isEmpty() || m_aside)
         QPainter(this).fillRect(0, height() - 1, width(), 1, m_theme.colours().line);
     if (m_answer)
         QPainter(this).fillRect(0, 0, width(), 1, m_theme.colours().line);

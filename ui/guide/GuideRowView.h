@@ -47,6 +47,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void addLabel(const GuideRow &row, QBoxLayout &line);
     void addTexts(const GuideRow &row);
     void addScript(const QString &caption, const HostScript &script, const QString &copyName);
     void addControls(const GuideRow &row);
@@ -65,6 +66,9 @@ private:
     GuideRow::Bar m_bar;
     QLayoutItem *m_barRoom = nullptr;
     bool m_isWorse = false;
+    bool m_isCurrent = false;
+    SheetLine *m_label = nullptr;
+    SheetLine *m_aside = nullptr;
     OutputBox *m_output = nullptr;
     SegmentedSwitch *m_answer = nullptr;
 };

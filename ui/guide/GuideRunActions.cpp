@@ -1,6 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The questions before a command runs on a host, or is stopped there.
+#include "alerts/ClusterAlerts.h"
+#include "guide/procedure/Rehearsal.h"
+#include "ui/guide/GoAheadDialog.h"
+#include "ui/guide/GuideForm.h"
 #include "ui/guide/GuidePage.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -38,6 +42,81 @@ std::vector<Prompts::Confirmation::Section> consentDetails(const StepOffer &offe
 
 } // namespace
 
+QString GuidePage::nameToType() const
+{
+    const auto file = m_clusters.state(m_cluster)->file;
+    return file->environment == ClusterFile::Environment::Production && !m_named.contains(m_cluster) ? file->name
+                                                                                                     : QString();
+}
+
+void GuidePage::start(bool runs)
+{
+    if (!m_draft.steps() || !m_draft.objection().isEmpty())
+        return;
+    const ProcedurePlan plan = *m_draft.steps();
+    Prompts::Confirmation question{.title = guide_words::text(plan.title),
+                                   .text = runs ? QString() : tr("This is production."),
+                                   .confirm = runs ? tr("&Run") : tr("&Start"),
+                                   .typed = nameToType()};
+    if (plan.hasDowntime() && !m_draft.outline().answers.empty())
+        question.text = QString(m_draft.outline().answers.at(0).text + u' ' + question.text).trimmed();
+    const QStringList others =
+        m_cluster.alerts() ? m_cluster.alerts()->plans().warnings(words::wording().language()) : QStringList();
+    question.text = (others + QStringList{question.text}).join(u"\n\n");
+    std::optional<RunScope> scope;
+    if (runs) {
+        const Result<void> possible = m_guide.isRehearsal(m_cluster) ? checkRehearsal(plan) : Result<void>();
+        const Result<RunScope> all =
+            possible ? RunScope::of(plan, 0, *m_clusters.state(m_cluster), m_guide.isRehearsal(m_cluster))
+                     : possible.error();
+        if (!all)
+            return report(all.error());
+        addGoAhead(question, scope.emplace(all.value()));
+    }
+    const auto begin = [this, cluster = m_cluster, plan, scope] {
+        const Result<void> started = cluster.isOpen() ? m_guide.start(cluster, plan, m_form->soak()) : Result<void>();
+        report(started);
+        if (!started || !cluster.isOpen())
+            return;
+        m_named.insert(cluster);
+        if (scope)
+            m_guide.of(cluster)->run(*scope);
+    };
+    if (runs || !question.typed.isEmpty())
+        m_prompts.confirm(this, question, begin);
+    else
+        begin();
+}
+
+void GuidePage::runRest()
+{
+    const QPointer<GuideSession> running = session();
+    const Result<RunScope> scope = running->scope();
+    if (!scope)
+        return report(scope.error());
+    Prompts::Confirmation question{.title = guide_words::text(running->state().plan->title),
+                                   .text = {},
+                                   .confirm = tr("&Run"),
+                                   .typed = nameToType()};
+    addGoAhead(question, scope.value());
+    m_prompts.confirm(this, question, [this, running, shown = scope.value()] {
+        if (!running || running->state().isOver())
+            return;
+        m_named.insert(running->cluster());
+        running->run(shown);
+    });
+}
+
+std::function<void()> GuidePage::haltRun()
+{
+    const QPointer<GoAhead> run = session()->goAhead();
+    const bool wasGoing = run && !session()->state().isOver() && run->halt();
+    return [run, wasGoing] {
+        if (wasGoing && run && run->stop() && run->stop()->kind == RunStop::Kind::Halted)
+            run->goOn();
+    };
+}
+
 void GuidePage::runStep(const QString &action)
 {
     const bool isInTerminal = action == "terminal"_L1;
@@ -61,14 +140,14 @@ void GuidePage::runStep(const QString &action)
         .sections = consentDetails(offer),
         .refuse = tr("Cancel"),
         .help = offer.needsSsh() ? u"run-a-step"_s : u"kubernetes"_s};
-    if (const auto file = m_clusters.state(m_cluster)->file;
-        file->environment == ClusterFile::Environment::Production) {
-        question.typed = file->name;
+    question.typed = nameToType();
+    if (!question.typed.isEmpty())
         question.text += u"\n\n"_s + tr("This is production.");
-    }
     m_prompts.confirm(this, question, [this, running, offer, isInTerminal] {
-        if (running)
-            report(isInTerminal ? running->runner().runInTerminal(offer) : running->runner().run(offer));
+        if (!running)
+            return;
+        m_named.insert(running->cluster());
+        report(isInTerminal ? running->runner().runInTerminal(offer) : running->runner().run(offer));
     });
 }
 

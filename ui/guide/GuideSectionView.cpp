@@ -85,7 +85,8 @@ void GuideSectionView::addRows()
     const bool isAcross = m_section.rows.front().isLarge;
     auto *column = new QBoxLayout(isAcross ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom, rows);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(m_section.rows.front().cells.isEmpty() ? m_theme.unit(isAcross ? 2 : 1) : 0);
+    const bool isTable = !m_section.rows.front().cells.isEmpty() || !m_section.rows.front().label.isEmpty();
+    column->setSpacing(isAcross ? m_theme.unit(2) : isTable ? 0 : m_theme.unit());
     for (const GuideRow &row : m_section.rows) {
         m_rows.push_back(new GuideRowView(m_theme, row, m_section.isCondition, rows));
         column->addWidget(m_rows.back(), isAcross ? 1 : 0);

@@ -86,7 +86,7 @@ void GuideSheetView::arrange()
     const int inner = isCard ? m_theme.padding() - edge : 0;
     setViewportMargins(edge, edge, edge, edge);
     body()->setContentsMargins(inner, inner, inner, inner);
-    setVerticalScrollBarPolicy(isCard ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOn);
+    setVerticalScrollBarPolicy(m_look != Look::Cards ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOn);
     update();
 }
 
@@ -105,10 +105,8 @@ void GuideSheetView::setSections(std::vector<GuideSection> sections, Look look)
 GuideSectionView::Place GuideSheetView::placeOf(std::size_t index) const
 {
     const GuideSection &section = m_sections[index];
-    if (m_look == Look::OneCard)
-        return {.heading = section.isCondition ? Label::Role::Section
-                           : index == 0        ? Label::Role::Heading
-                                               : Label::Role::Title,
+    if (m_look != Look::Cards)
+        return {.heading = section.isJoined ? Label::Role::Section : Label::Role::Title,
                 .isOnCard = section.alert != GuideMark::None,
                 .gap = index == 0 ? 0 : m_theme.unit(1.75)};
     const auto isJoined = [this](std::size_t at) {
@@ -200,6 +198,8 @@ bool GuideSheetView::event(QEvent *event)
 {
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
         update();
+    } else if (event->type() == QEvent::Resize && m_mostHeight > 0) {
+        fitHeight(m_mostHeight);
     } else if (event->type() == QEvent::Paint) {
         QPainter painter(this);
         if (m_look == Look::OneCard)
@@ -234,6 +234,16 @@ void GuideSheetView::clearField(const QString &row)
 {
     if (auto *field = findChild<QPlainTextEdit *>(GuideRowView::fieldName(row)))
         field->clear();
+}
+
+void GuideSheetView::fitHeight(int most)
+{
+    m_mostHeight = most;
+    const QMargins edges = viewportMargins();
+    const int inner = width() - edges.left() - edges.right();
+    const int needed =
+        body()->hasHeightForWidth() ? body()->totalHeightForWidth(inner) : body()->totalSizeHint().height();
+    setFixedHeight(std::min(most, needed + edges.top() + edges.bottom()));
 }
 
 void GuideSheetView::toTop()

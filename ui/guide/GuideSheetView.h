@@ -18,6 +18,7 @@ public:
     enum class Look {
         Cards,   ///< a card for each section; the scroll bar always has its room beside them
         OneCard, ///< the sheet is the card, and the sections scroll inside it
+        Bare,    ///< within another card
     };
 
     explicit GuideSheetView(const Theme &theme, QWidget *parent = nullptr);
@@ -27,6 +28,8 @@ public:
     /// What is in the field of this row.
     QString fieldText(const QString &row) const;
     void clearField(const QString &row);
+    /// Makes it as high as its sections at its present width, but no higher than `most`.
+    void fitHeight(int most);
     /// Scrolls back to the start, for other content.
     void toTop();
     /// It takes the room that is left, whatever it holds.
@@ -55,6 +58,7 @@ private:
 
     const Theme &m_theme;
     Look m_look = Look::Cards;
+    int m_mostHeight = 0; ///< 0: it takes the room that is left
     std::vector<GuideSection> m_sections;
     QList<GuideSectionView *> m_views;
     QMap<QString, bool> m_isOpen; ///< sections that the user has folded or opened

@@ -29,7 +29,7 @@ const QString UpgradeWithDowntime = u"upgrade-with-downtime"_s;
 GuideDraft::GuideDraft(QObject *parent) : QObject(parent) {}
 
 void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std::optional<TrialResult> trial,
-                          std::vector<PastRollback> rollbacks)
+                          std::vector<PastRollback> rollbacks, const std::vector<PastTimes> &times)
 {
     if (state != m_state) {
         const PlanInput input = fromCluster(*state);
@@ -38,7 +38,7 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std:
     }
     if (trial && m_running && Version::parse(trial->release) == m_running) // it has served its purpose
         trial.reset();
-    const bool isSamePast = trial == m_request.trial && rollbacks == m_request.rollbacks;
+    const bool isSamePast = trial == m_request.trial && rollbacks == m_request.rollbacks && times == m_request.times;
     if (cluster == m_cluster && state == m_state && isSamePast) {
         Q_EMIT changed();
         return;
@@ -62,6 +62,7 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std:
     }
     m_request.trial = std::move(trial);
     m_request.rollbacks = std::move(rollbacks);
+    m_request.times = times;
     chooseDefaults();
     refresh();
 }
@@ -330,7 +331,8 @@ std::vector<OpenQuestion> GuideDraft::questions(std::size_t mostNodes) const
 
 PlanOutline GuideDraft::outline(bool showsQuestions) const
 {
-    return m_prepared ? outlineOf(*m_prepared, {m_soak, showsQuestions, m_affirmed}, words::wording()) : PlanOutline();
+    return m_prepared ? outlineOf(*m_prepared, {m_soak, showsQuestions, m_affirmed, showsQuestions}, words::wording())
+                      : PlanOutline();
 }
 
 Plan::Decision GuideDraft::decision() const
@@ -418,12 +420,6 @@ void GuideDraft::setDone(const QString &note, bool isDone)
     else
         m_done.remove(note);
     Q_EMIT changed();
-}
-
-int GuideDraft::openTasks() const
-{
-    return static_cast<int>(std::ranges::count_if(outline().first.lines,
-                                                  [this](const PlanOutline::Line &task) { return !isDone(task.id); }));
 }
 
 QString GuideDraft::addOutput(const QString &host, const QString &text)

@@ -37,7 +37,7 @@ public:
     /// Call with each new state, at most once a second. Another cluster or product resets all choices, and reads the
     /// product's upgrade rules.
     void setState(ClusterKey cluster, const ClusterStatePtr &state, std::optional<TrialResult> trial = {},
-                  std::vector<PastRollback> rollbacks = {});
+                  std::vector<PastRollback> rollbacks = {}, const std::vector<PastTimes> &times = {});
     /// After the known releases have changed.
     void reloadRules();
     bool hasTrial() const { return m_request.trial.has_value(); }
@@ -109,8 +109,6 @@ public:
     /// Whether the user has ticked a task as done, by the id of its note.
     bool isDone(const QString &note) const { return m_done.contains(note); }
     void setDone(const QString &note, bool isDone);
-    /// Tasks before the upgrade that are not ticked.
-    int openTasks() const;
     /// Takes in the output of a question's command. Returns what was understood, or a problem, as a sentence.
     QString addOutput(const QString &host, const QString &text);
 

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The guide page before a procedure begins.
-#include "guide/plan/PlanWording.h"
 #include "guide/plan/TrialWording.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
@@ -65,7 +64,7 @@ QStringList sourceLine(const QString &source)
 class PlanSections
 {
 public:
-    explicit PlanSections(const GuideDraft &draft) : m_draft(draft), m_wording(words::wording()) {}
+    explicit PlanSections(const GuideDraft &draft) : m_draft(draft) {}
 
     std::vector<GuideSection> make()
     {
@@ -77,14 +76,21 @@ public:
         addCircumstances();
         if (m_draft.reason(PlanReason::Kind::NothingToDo))
             return std::move(m_sections);
-        addOutlook();
+        if (m_draft.plan())
+            addPath();
         addBlockers();
         if (isFailureNews())
             addFailed();
-        addTrial();
+        const bool isTried = m_draft.hasTrial() || m_draft.reason(PlanReason::Kind::TrialFailedBefore);
+        if (isTried)
+            addTrial();
         addFirstThings();
-        addConditions();
+        add(found(m_draft));
         addSteps();
+        addRestFold();
+        if (!isTried)
+            addTrial();
+        addConditions();
         for (const PlanOutline::Section &each : m_outline.tasks)
             add({.id = each.id, .heading = each.heading, .rows = outlineRows(each.lines)});
         if (!isFailureNews())
@@ -124,19 +130,6 @@ private:
         add(std::move(section));
     }
 
-    void addOutlook()
-    {
-        GuideSection section{.id = u"outlook"_s};
-        for (const PlanOutline::Answer &answer : m_outline.answers) {
-            const QStringList below =
-                QStringList{answer.caption.isEmpty() ? answer.text : answer.caption} + answer.details;
-            section.rows.push_back({.text = answer.headline, .details = {shown(below.join(u' '))}, .isLarge = true});
-        }
-        add(std::move(section));
-        if (m_draft.plan())
-            addPath();
-    }
-
     void addTrial()
     {
         const TrialResult *trial = m_draft.plan() && m_draft.plan()->trial ? &*m_draft.plan()->trial : nullptr;
@@ -148,7 +141,7 @@ private:
         section.actions = {
             m_draft.hasTrial() ? GuideRow::Action{u"forget"_s, GuideSections::tr("Forget…")}
                                : GuideRow::Action{u"result"_s, GuideSections::tr("Open Result…")},
-            {u"try"_s, m_draft.hasTrial() ? GuideSections::tr("Try Again…") : GuideSections::tr("Try on a Copy…")}};
+        };
         add(std::move(section));
         if (!trial || trial->verdict() == TrialResult::Verdict::Failed)
             return;
@@ -171,7 +164,6 @@ private:
         add({.id = u"limits"_s, .rows = {{.details = {trialLimits(words::wording())}}}, .isJoined = true});
     }
 
-    /// For an upgrade, this is the last card in sight.
     void addFirstThings()
     {
         GuideSection section{.id = u"tasks"_s,
@@ -189,19 +181,30 @@ private:
                 section.rows.push_back({.mark = GuideMark::Warning, .text = shown(check.message)});
         }
         const std::vector<Check> &all = m_draft.checks();
+        if (!m_draft.plan() && !all.empty())
+            section.rows.push_back(
+                {.mark = markOf(std::ranges::max(all, {}, &Check::result).result), .text = checkCounts()});
+        add(std::move(section));
+    }
+
+    QString checkCounts() const
+    {
+        const std::vector<Check> &all = m_draft.checks();
         const QString passed = GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(all.size()))
                                    .arg(std::ranges::count(all, Check::Result::Pass, &Check::result));
-        if (!m_draft.plan() && !all.empty())
-            section.rows.push_back({.mark = markOf(std::ranges::max(all, {}, &Check::result).result), .text = passed});
-        const std::size_t before = m_sections.size();
-        add(std::move(section));
+        const auto unknown = std::ranges::count(all, Check::Result::Unknown, &Check::result);
+        return unknown == 0 ? passed : GuideSections::tr("%1; %2 could not be made").arg(passed).arg(unknown);
+    }
+
+    /// For an upgrade, this is the last line in sight.
+    void addRestFold()
+    {
         if (m_draft.plan())
-            m_sections.push_back(
-                {.id = u"rest"_s,
-                 .heading = GuideSections::tr("Steps, and changes that may concern you · %1").arg(passed),
-                 .isFolded = true,
-                 .isJoined = m_sections.size() > before,
-                 .foldsRest = true});
+            m_sections.push_back({.id = u"rest"_s,
+                                  .heading = GuideSections::tr("Changes that may concern you · %1").arg(checkCounts()),
+                                  .isFolded = true,
+                                  .isJoined = !m_sections.empty(),
+                                  .foldsRest = true});
     }
 
     void addBlockers()
@@ -400,24 +403,14 @@ private:
 
     void addSteps()
     {
-        constexpr std::size_t MostSteps = 150;
-        const ProcedurePlan *steps = m_draft.steps();
-        if (!steps)
-            return;
-        GuideSection section{.id = u"steps"_s,
-                             .heading = GuideSections::tr("Steps (%1)").arg(steps->steps.size()),
-                             .note = m_draft.plan() ? m_wording.way(*m_draft.plan()) : QString(),
-                             .isFolded = m_draft.isUpgrade(),
-                             .isJoined = true};
-        for (std::size_t i = 0; i < std::min(steps->steps.size(), MostSteps + 1); ++i)
-            section.rows.push_back(
-                {.text = QString::number(i + 1) + u". "_s + guide_words::text(steps->steps[i].title)});
-        shorten(section, MostSteps);
-        add(std::move(section));
+        if (const ProcedurePlan *steps = m_draft.steps()) {
+            add(outlook(*steps, *m_draft.state(),
+                        !m_outline.answers.empty() && m_outline.answers.front().tone == PlanOutline::Tone::Good));
+            add(stepsFrom(*steps, 0, GuideSections::tr("All steps and commands (%1)").arg(steps->steps.size())));
+        }
     }
 
     const GuideDraft &m_draft;
-    PlanWording m_wording;
     PlanOutline m_outline = m_draft.outline(true);
     std::vector<GuideRow> m_checks = checkRows();
     std::vector<GuideSection> m_sections;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of a step that runs its commands over ssh.
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Aside.h"
 #include "guide/soak/Hold.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
@@ -71,49 +72,50 @@ bool asksWhetherFixed(const Rollout &rollout)
            !soak::holdOf(rollout.state()).isEmpty();
 }
 
-void addRuns(std::vector<GuideSection> &sections, const GuideSession &session, std::size_t step)
+GuideRow transcript(const GuideSession &session, bool isOfAll)
 {
+    constexpr qsizetype Longest = 200'000;
     const RolloutState &state = session.state();
-    const ProcedureStep &shown = state.plan->steps[step];
-    const auto section = std::ranges::find(sections, u"commands"_s, &GuideSection::id);
     const CommandRun *last = nullptr;
-    QString transcript;
+    QString text;
     for (const CommandRun &run : state.runs) {
-        if (run.step != shown.id)
+        const ProcedureStep *step = state.plan->step(run.step);
+        if (!step || (!isOfAll && step != state.current()))
             continue;
         if (last && !last->hasSucceeded())
-            transcript += guide_words::text(outcomeText(*last)) + u'\n';
-        transcript += run.login + u"$ "_s + run.commandIn(shown) + u'\n' + run.output;
+            text += guide_words::text(outcomeText(*last)) + u'\n';
+        text += run.login + u"$ "_s + run.commandIn(*step) + u'\n' + run.output;
         last = &run;
     }
     GuideRow row{.id = u"ssh"_s};
     if (last) {
         row.mark = last->hasSucceeded() ? GuideMark::Good : GuideMark::Bad;
         row.text = guide_words::text(outcomeText(*last));
-        row.output = transcript;
+        row.output = text.right(Longest);
     }
     if (last && last == state.openRun())
-        describeOpenRun(row, *last, shown, session.runner());
-
-    // Above the commands, which may fill the screen.
-    if (section != sections.end() && last)
-        section->rows.insert(section->rows.begin(), std::move(row));
+        describeOpenRun(row, *last, *state.current(), session.runner());
+    return row;
 }
 
-std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
+bool leadsBack(const GuideSession &session)
+{
+    const GateStatus *question = session.rollout().question();
+    const RunStop *stop = session.stop();
+    return !session.state().plan->isRollback() &&
+           (asksWhetherFixed(session.rollout()) ||
+            (question && question->gate.kind == GateKind::Version && question->result.isDoubtful) ||
+            (stop && (stop->kind == RunStop::Kind::NoStart ||
+                      (stop->kind == RunStop::Kind::Held && !soak::setsAside(*session.state().current())))));
+}
+
+/// Those of a step that the user has Rollcall run.
+static void addStepActions(std::vector<GuideAction> &next, std::vector<GuideAction> &others,
+                           const GuideSession &session)
 {
     const RolloutState &state = session.state();
-    const Rollout &rollout = session.rollout();
     const StepRunner &runner = session.runner();
-    std::vector<GuideAction> next; // whichever comes first leads on
-    std::vector<GuideAction> others;
-    if (state.isPaused)
-        next.push_back({u"resume"_s, {}, GuideRuns::tr("Resume")});
-    if (runner.isFollowing() && !runner.isCancelling())
-        next.push_back({u"cancel"_s, {}, GuideRuns::tr("Stop the command…")});
-    if (state.openRun() && (runner.isCancelling() || !runner.trouble().isEmpty()))
-        next.push_back({u"abandon"_s, {}, GuideRuns::tr("Stop waiting…")});
-    if (rollout.canSetAside())
+    if (session.rollout().canSetAside())
         next.push_back({u"drain"_s,
                         {},
                         state.current()->nodes.isEmpty()
@@ -137,25 +139,54 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
             others.push_back({u"rerun"_s, {}, again});
         (offer.isInteractive ? next : others).push_back({u"terminal"_s, {}, GuideRuns::tr("Run in a terminal…")});
     }
-    if (canRehearse && state.phase == RolloutPhase::Working && rollout.unsafeGates().empty())
-        next.push_back({u"rehearse"_s, state.current()->id, GuideRuns::tr("Do it in the rehearsal")});
-    if (const GateStatus *question = rollout.question()) {
-        const QString &gate = question->gate.id;
-        const bool isHeld = asksWhetherFixed(rollout);
-        const bool isOfVersion = question->gate.kind == GateKind::Version && question->result.isDoubtful;
-        if (isHeld || isOfVersion)
-            next.push_back({u"rollback"_s, {}, GuideRuns::tr("Roll Back…")});
-        if (!state.isPaused) // a yes against what is seen should not be one key away
-            (question->result.isDoubtful ? next : others)
-                .push_back({u"deny"_s, gate, GuideRuns::tr("No, or don't know: pause")});
-        if (!rollout.isRejected(gate))
-            next.push_back({u"confirm"_s, gate,
-                            isHeld        ? GuideRuns::tr("The cause is fixed")
-                            : isOfVersion ? GuideRuns::tr("Keep this version")
-                                          : confirmationOf(question->gate, *state.current())});
-        if (question->gate.takesOutput())
-            next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
+}
+
+static void addAnswers(std::vector<GuideAction> &next, std::vector<GuideAction> &others, const Rollout &rollout)
+{
+    const GateStatus *question = rollout.question();
+    if (!question)
+        return;
+    const QString &gate = question->gate.id;
+    const bool isOfVersion = question->gate.kind == GateKind::Version && question->result.isDoubtful;
+    if (!rollout.state().isPaused) // a yes against what is seen should not be one key away
+        (question->result.isDoubtful ? next : others)
+            .push_back({u"deny"_s, gate, GuideRuns::tr("No, or don't know: pause")});
+    if (!rollout.isRejected(gate))
+        next.push_back({u"confirm"_s, gate,
+                        asksWhetherFixed(rollout) ? GuideRuns::tr("The cause is fixed")
+                        : isOfVersion             ? GuideRuns::tr("Keep this version")
+                                                  : confirmationOf(question->gate, *rollout.state().current())});
+    if (question->gate.takesOutput())
+        next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
+}
+
+std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse, bool mayRun)
+{
+    const RolloutState &state = session.state();
+    const Rollout &rollout = session.rollout();
+    const StepRunner &runner = session.runner();
+    const RunStop *stop = session.stop();
+    std::vector<GuideAction> next; // whichever comes first leads on
+    std::vector<GuideAction> others;
+    if (state.isPaused)
+        next.push_back({u"resume"_s, {}, GuideRuns::tr("Resume")});
+    std::vector<GuideAction> &ofCommand = session.isRunning() ? others : next;
+    if (runner.isFollowing() && !runner.isCancelling())
+        ofCommand.push_back({u"cancel"_s, {}, GuideRuns::tr("Stop the command…"), false});
+    if (state.openRun() && (runner.isCancelling() || !runner.trouble().isEmpty()))
+        ofCommand.push_back({u"abandon"_s, {}, GuideRuns::tr("Stop waiting…"), false});
+    if (stop && stop->lasts() && stop->kind != RunStop::Kind::Held)
+        next.push_back({u"go-on"_s, {}, stop->needsRetry() ? GuideRuns::tr("Try Again") : GuideRuns::tr("Go On")});
+    if (const bool isAskedAgain = stop && stop->kind == RunStop::Kind::AsksAgain;
+        isAskedAgain || (mayRun && !session.goAhead()))
+        (isAskedAgain ? next : others).push_back({u"run-all"_s, {}, GuideRuns::tr("Run the Remaining Steps…")});
+    if (!session.isRunning()) {
+        addStepActions(next, others, session);
+        if (canRehearse && state.phase == RolloutPhase::Working && rollout.unsafeGates().empty())
+            next.push_back({u"rehearse"_s, state.current()->id, GuideRuns::tr("Do it in the rehearsal")});
     }
+    if (!session.isRunning() || asksWhetherFixed(rollout))
+        addAnswers(next, others, rollout);
     for (const GateStatus &each : rollout.gates()) {
         if (rollout.awaits(each))
             others.push_back({u"override"_s, each.gate.id,
@@ -163,7 +194,12 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
     }
     if (next.empty())
         next.push_back({{}, {}, GuideRuns::tr("Waiting")});
+    next.front().mayLead &= !leadsBack(session);
     std::ranges::move(others, std::back_inserter(next));
+    if (session.goAhead())
+        next.push_back({u"by-hand"_s, {}, GuideRuns::tr("Go On Step by Step")});
+    next.push_back({u"export"_s, {}, GuideRuns::tr("Export…")});
+    next.push_back({u"abort"_s, {}, GuideRuns::tr("Abort…")});
     return next;
 }
 

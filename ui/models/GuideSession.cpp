@@ -5,9 +5,11 @@
 namespace rollcall {
 
 Result<std::unique_ptr<GuideSession>> GuideSession::open(OpenClusters &clusters, ClusterKey cluster, Clock &clock,
-                                                         RolloutSession::Options options)
+                                                         RolloutSession::Options options,
+                                                         RolloutSession::Rehearse rehearse)
 {
     RolloutSession::Cluster access;
+    access.rehearse = std::move(rehearse);
     access.state = [&clusters, cluster] { return clusters.state(cluster); };
     access.expect = [&clusters, cluster](const PlannedWork &work) {
         if (clusters.contains(cluster))

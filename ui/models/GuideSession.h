@@ -18,11 +18,22 @@ class GuideSession final : public QObject
 public:
     /// `clusters` must outlive the session, and `cluster` must be open. Errors: see Rollout.
     static Result<std::unique_ptr<GuideSession>> open(OpenClusters &clusters, ClusterKey cluster, Clock &clock,
-                                                      RolloutSession::Options options);
+                                                      RolloutSession::Options options,
+                                                      RolloutSession::Rehearse rehearse = {});
     /// Judges the current state of the cluster. Later states are judged as they arrive.
     void observe() { m_session->observe(); }
 
     Result<RolloutSession::Options> turnBack() { return m_session->turnBack(); }
+    Result<ProcedurePlan> wayBack() const { return m_session->wayBack(); }
+    /// See RolloutSession.
+    Result<RunScope> scope() const { return m_session->scope(); }
+    void run(RunScope shown) { m_session->run(std::move(shown)); }
+    void endRun() { m_session->endRun(); }
+    GoAhead *goAhead() const { return m_session->goAhead(); }
+    /// Null unless a run has stopped or waits.
+    const RunStop *stop() const { return goAhead() ? goAhead()->stop() : nullptr; }
+    /// Whether Rollcall does the current step, rather than the user.
+    bool isRunning() const { return goAhead() && !(stop() && stop()->isPersonsTurn()); }
     ClusterKey cluster() const { return m_cluster; }
     const RolloutState &state() const { return rollout().state(); }
     /// For what the user does: pause, confirm, override and so on.

@@ -2,16 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideSessions.h"
 
+#include "base/ShellQuoting.h"
 #include "guide/plan/PlanTrial.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
-#include "guide/rollout/PastRollbacks.h"
+#include "guide/rollout/PastProcedures.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/Words.h"
 
 #include <QDir>
 #include <QFile>
+#include <QTextStream>
 #include <algorithm>
 
 namespace rollcall {
@@ -84,11 +86,14 @@ GuideSessions::~GuideSessions() = default;
 
 void GuideSessions::search(std::function<void()> done)
 {
-    using Found = std::pair<std::vector<Interrupted>, std::vector<PastRollback>>;
+    using Found = std::tuple<std::vector<Interrupted>, std::vector<PastRollback>, std::vector<PastTimes>>;
     runInBackground<Found>(
-        this, [folder = m_places.journals] { return Found(interruptedIn(folder), pastRollbacksIn(folder)); },
+        this,
+        [folder = m_places.journals] {
+            return Found(interruptedIn(folder), pastRollbacksIn(folder), pastTimesIn(folder));
+        },
         [this, done = std::move(done)](Found &&found) {
-            std::tie(m_interrupted, m_rollbacks) = std::move(found);
+            std::tie(m_interrupted, m_rollbacks, m_times) = std::move(found);
             m_isSearched = true;
             announceAll();
             if (done)
@@ -153,7 +158,11 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
     options.language = words::wording().language();
     if (const QString path = m_clusters.path(cluster); options.isRehearsal || !path.isEmpty())
         options.clusterFile = options.isRehearsal ? u"--demo"_s : path;
-    Result<std::unique_ptr<GuideSession>> opened = GuideSession::open(m_clusters, cluster, m_clock, std::move(options));
+    Result<std::unique_ptr<GuideSession>> opened = GuideSession::open(
+        m_clusters, cluster, m_clock, std::move(options),
+        [this](const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done) {
+            RehearsalSender{.send = m_rehearsal.send, .done = std::move(done)}.run(rehearsalOf(plan, step));
+        });
     if (!opened)
         return opened.error();
     forget(journal);
@@ -194,8 +203,42 @@ void GuideSessions::close(ClusterKey cluster)
     const GuideSession *session = of(cluster);
     if (!session || !session->state().isOver())
         return;
+    m_times.insert(m_times.begin(), pastTimesOf(session->state()));
     m_sessions.erase(cluster);
     Q_EMIT changed(cluster);
+}
+
+bool GuideSessions::mayRun(ClusterKey cluster) const
+{
+    const ClusterStatePtr state = m_clusters.state(cluster);
+    return isRehearsal(cluster) || state->file->kubernetes ||
+           std::ranges::any_of(state->targets, [](const TargetStatePtr &target) {
+               return target->settings.isNode() && !target->settings.ssh.isEmpty();
+           });
+}
+
+QString GuideSessions::resumeCommand(ClusterKey cluster) const
+{
+    const GuideSession *session = of(cluster);
+    if (!session || !session->goAhead() || session->state().isOver())
+        return {};
+    const QString path = m_clusters.path(cluster);
+    return u"rollcall guide %1 --run %2 %3"_s.arg(isRehearsal(cluster) ? u"--demo"_s
+                                                  : path.isEmpty()     ? u"FILE"_s
+                                                                       : shellWord(path),
+                                                  session->state().plan->isRollback() ? u"rollback"_s : u"--resume"_s,
+                                                  shellWord(session->rollout().journalPath()));
+}
+
+void GuideSessions::endRuns()
+{
+    for (const auto &[cluster, session] : m_sessions) {
+        if (const QString command = resumeCommand(cluster); !command.isEmpty()) {
+            QTextStream(stderr) << "rollcall: no further step begins; to go on: " << Wording::plain(command, 4000)
+                                << '\n';
+            session->endRun();
+        }
+    }
 }
 
 std::vector<PastRollback> GuideSessions::rollbacks(ClusterKey cluster) const

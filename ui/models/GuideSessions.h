@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/plan/Pace.h"
 #include "guide/plan/VersionOffers.h"
 #include "trial/TrialResult.h"
 #include "ui/models/GuideSession.h"
@@ -70,6 +71,15 @@ public:
     /// Forgets a procedure that is over.
     void close(ClusterKey cluster);
 
+    /// Whether Rollcall may be able to run steps there.
+    bool mayRun(ClusterKey cluster) const;
+    /// The command that resumes the cluster's run in a terminal. Empty: no run is under way.
+    QString resumeCommand(ClusterKey cluster) const;
+    /// Begins no further step on any cluster, and prints those commands.
+    void endRuns();
+
+    /// Of earlier procedures on any cluster, latest first.
+    const std::vector<PastTimes> &times() const { return m_times; }
     /// The cluster's, latest first.
     std::vector<PastRollback> rollbacks(ClusterKey cluster) const;
     /// Where the cluster's last trial is kept. Unlike its key, this outlasts closing the cluster.
@@ -109,6 +119,7 @@ private:
     std::map<ClusterKey, std::unique_ptr<GuideSession>> m_sessions;
     std::vector<Interrupted> m_interrupted; ///< latest first
     std::vector<PastRollback> m_rollbacks;
+    std::vector<PastTimes> m_times;
     std::map<QString, std::optional<TrialResult>> m_trials; ///< by path
     bool m_isSearched = false;
     HostAccess *m_hosts;

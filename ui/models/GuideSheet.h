@@ -56,6 +56,10 @@ struct GuideRow
     QStringList cells = {};                 ///< further columns beside the text; without a text, their headings
     std::optional<Bar> bar = {};            ///< between the text and the cells
     bool isLarge = false;                   ///< such rows stand side by side
+    QString label = {};                     ///< in a column before the text; above it in a large row
+    QString aside = {};                     ///< subdued, at the right of a row with a label
+    bool isCurrent = false;                 ///< tints a row with a label
+    QString code = {};                      ///< a quotation or a diff, in the fixed font
     bool operator==(const GuideRow &) const = default;
 };
 
@@ -81,6 +85,7 @@ struct GuideAction
     QString id;      ///< empty: there is nothing to do but wait
     QString subject; ///< a gate or a step
     QString text;
+    bool mayLead = true; ///< false: its button is not filled, also if it comes first
 
     bool operator==(const GuideAction &) const = default;
 };

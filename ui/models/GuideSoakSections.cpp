@@ -53,19 +53,12 @@ void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
         for (GuideSection &section : sections)
             section.isCondition |= section.id == "errors"_L1;
     }
-    for (GuideSection &section : sections) {
-        const auto row = gate ? std::ranges::find(section.rows, gate->id, &GuideRow::id) : section.rows.end();
-        if (row != section.rows.end() && rollout.trial())
-            std::rotate(section.rows.begin(), row, row + 1);
-    }
     if (!hold)
         return;
     std::erase_if(sections, [](const GuideSection &each) { return each.id == "soak"_L1; });
     if (gate) {
         for (GuideSection &section : sections)
-            std::erase_if(section.rows, [&](const GuideRow &row) {
-                return row.id == gate->id || (section.isCondition && row.mark == GuideMark::Good);
-            });
+            std::erase_if(section.rows, [gate](const GuideRow &row) { return row.id == gate->id; });
         std::erase_if(sections, [](const GuideSection &each) { return each.isCondition && each.rows.empty(); });
     }
     const bool isChecking = soak::holdOf(rollout.state()).contains(u"checking");

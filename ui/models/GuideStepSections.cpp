@@ -4,6 +4,7 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/Standing.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Trial.h"
 #include "ui/models/GuideSections.h"
@@ -39,24 +40,6 @@ GuideMark markOf(const GateResult &result)
     return GuideMark::Unknown;
 }
 
-QString wordFor(const GateResult &result, const Statement *statement)
-{
-    switch (result.verdict) {
-    case Verdict::Holds:
-        if (result.isProven)
-            return GuideSections::tr("Proven");
-        if (result.evidence.values.contains(u"person")) // the evidence says who confirmed it
-            return GuideSections::tr("Not proven");
-        return statement ? GuideSections::tr("Confirmed by %1, not proven").arg(Wording::plain(statement->by, 80))
-                         : GuideSections::tr("Confirmed, not proven");
-    case Verdict::NotYet:
-        return GuideSections::tr("Not yet");
-    case Verdict::Unknown:
-        return GuideSections::tr("Unknown");
-    }
-    return {};
-}
-
 QString overrideLine(const GateOverride &override)
 {
     return GuideSections::tr("Overridden by %1 at %2: %3")
@@ -71,13 +54,8 @@ GuideRow undoRow(const ProcedureStep &step)
 class StepSections
 {
 public:
-    StepSections(const Rollout &rollout, std::size_t index, TimePoint now)
-        : m_rollout(rollout),
-          m_state(rollout.state()),
-          m_step(m_state.plan->steps[index]),
-          m_isCurrent(m_state.current() == &m_step),
-          m_isEntering(m_isCurrent && m_state.phase == RolloutPhase::Entering),
-          m_now(now)
+    StepSections(const Rollout &rollout, TimePoint now, bool isRunnable)
+        : m_rollout(rollout), m_state(rollout.state()), m_step(*m_state.current()), m_isRunnable(isRunnable), m_now(now)
     {}
 
     std::vector<GuideSection> make()
@@ -90,49 +68,45 @@ public:
         add({.id = u"why"_s,
              .heading = guide_words::text(m_step.title),
              .rows = {{.text = guide_words::text(m_step.why)}},
-             .caption = m_isCurrent ? guide_words::text(elapsedText(m_state, utc())) : QString()});
-        if (m_isCurrent && m_state.changedAt == m_state.step)
+             .caption = guide_words::text(elapsedText(m_state, utc()))});
+        if (m_state.changedAt == m_state.step)
             add({.id = u"changed"_s,
                  .rows = {{.mark = GuideMark::Warning, .text = guide_words::text(changedStepsNotice())}}});
-        if (const GuideText schema = schemaNotice(*m_state.plan);
-            !schema.isEmpty() && &m_step == m_state.plan->steps.data()) {
+        if (const GuideText schema = schemaNotice(*m_state.plan); !schema.isEmpty() && m_state.step == 0) {
             GuideRow row{.text = guide_words::text(schema)};
             std::ranges::transform(lossNotices(*m_state.plan), std::back_inserter(row.details), guide_words::text);
             add({.id = u"schema"_s, .rows = {row}});
         }
-        if (m_isCurrent) {
-            add(advice(u"outage"_s, GuideMark::Bad, outageOf(m_rollout)));
-            add(advice(u"hazard"_s, GuideMark::Bad, hazardOf(m_rollout)));
-            add(advice(u"migration"_s, GuideMark::Waiting, migrationOf(m_rollout)));
-            add(advice(u"stall"_s, GuideMark::Warning, stallOf(m_rollout, utc(), words::wording())));
-            add(advice(u"errors"_s, GuideMark::Warning, newErrorsOf(m_rollout)));
+        add(advice(u"outage"_s, GuideMark::Bad, outageOf(m_rollout)));
+        add(advice(u"hazard"_s, GuideMark::Bad, hazardOf(m_rollout)));
+        add(advice(u"migration"_s, GuideMark::Waiting, migrationOf(m_rollout)));
+        add(advice(u"stall"_s, GuideMark::Warning, stallOf(m_rollout, utc(), words::wording())));
+        add(advice(u"errors"_s, GuideMark::Warning, newErrorsOf(m_rollout)));
+        if (m_rollout.unsafeGates().empty()) {
+            const GuideSection script = commands();
+            add(effect(script.isFolded));
+            add(script);
         }
-        if (!m_isCurrent || m_rollout.unsafeGates().empty())
-            add(commands());
-        if (m_isCurrent)
-            add(soak());
-        add(tasks(*m_state.plan, static_cast<std::size_t>(&m_step - m_state.plan->steps.data())));
+        add(soak());
+        add(tasks(*m_state.plan, m_state.step));
         add(back());
-        if (m_isCurrent)
-            add(question());
+        add(question());
         if (!m_step.source.isEmpty())
             add({.id = u"source"_s,
                  .rows = {{.details = {GuideSections::tr("See %1").arg(Wording::plain(m_step.source, 400))}}}});
-        add({.id = u"exit"_s,
-             .heading = GuideSections::tr("Done when"),
-             .rows = gates(m_step.exit, false),
-             .isCondition = true});
-        std::vector<GuideRow> safe = gates(m_step.entry, true);
-        GuideSection evidence = takeEvidence(safe);
-        add({.id = u"entry"_s,
-             .heading = GuideSections::tr("Safe while"),
-             .rows = std::move(safe),
-             .isCondition = true});
-        add(std::move(evidence));
-        add({.id = u"lasting"_s,
-             .heading = GuideSections::tr("Conditions from earlier steps that no longer hold"),
-             .rows = m_isCurrent ? gates(broken(), true) : std::vector<GuideRow>(),
-             .isCondition = true});
+        GuideSection unmet{.id = u"unmet"_s, .heading = GuideSections::tr("Waiting for"), .isCondition = true};
+        GuideSection met{.id = u"met"_s, .isFolded = true, .isCondition = true};
+        for (const GateStatus &each : m_rollout.gates()) {
+            // Questions come one at a time, in their own section.
+            const bool isQuestion = each.gate.kind == GateKind::Confirmed || each.gate.kind == GateKind::Proved;
+            if (each.passes() ? !each.override : m_rollout.awaits(each) && !isQuestion) {
+                GuideRow row = rowFor(each);
+                (each.passes() && row.mark != GuideMark::Waiting ? met : unmet).rows.push_back(std::move(row));
+            }
+        }
+        met.heading = GuideSections::tr("Conditions that are met (%1)").arg(met.rows.size());
+        add(std::move(unmet));
+        add(std::move(met));
         return sections;
     }
 
@@ -142,22 +116,6 @@ private:
         const ClusterStatePtr &seen = m_rollout.cluster();
         return seen ? seen->utc.addMSecs(std::chrono::duration_cast<Milliseconds>(m_now - seen->at).count())
                     : QDateTime();
-    }
-
-    /// Folds away the details of what is proven, so that any other condition stands out.
-    GuideSection takeEvidence(std::vector<GuideRow> &rows) const
-    {
-        GuideSection section{.id = u"evidence"_s,
-                             .heading = GuideSections::tr("How this was proven"),
-                             .isFolded = true,
-                             .isCondition = true};
-        for (const Gate &gate : m_step.entry) {
-            const auto row = std::ranges::find(rows, gate.id, &GuideRow::id);
-            const std::optional<GateResult> result = resultOf(gate);
-            if (row != rows.end() && row->mark == GuideMark::Good && result && result->isProven)
-                section.rows.push_back({.details = std::exchange(row->details, {})});
-        }
-        return section;
     }
 
     static GuideSection advice(const QString &id, GuideMark mark, const std::optional<StepAdvice> &advice)
@@ -199,10 +157,20 @@ private:
             row.text = guide_words::text(asked->result.evidence);
             row.details << GuideSections::tr("This needs new output, or an override.");
         }
-        const bool isHeld = asksWhetherFixed(m_rollout);
-        if (isHeld)
-            row.actions = {{u"fixed"_s, GuideSections::tr("The cause is fixed")}};
-        return {.id = u"question"_s, .heading = GuideSections::tr("Question"), .rows = {row}, .isCondition = !isHeld};
+        return {.id = u"question"_s, .rows = {row}};
+    }
+
+    /// In place of a script that is folded away, a sentence for each of its parts.
+    GuideSection effect(bool isScriptFolded) const
+    {
+        GuideRow row;
+        for (const ProcedureCommand &command : isScriptFolded ? m_step.commands : std::vector<ProcedureCommand>())
+            row.details << guide_words::text(command.title);
+        row.details.removeAll(QString());
+        row.details.removeDuplicates();
+        if (m_rollout.cluster())
+            row.code = diffOf(m_step, *m_state.plan, *m_rollout.cluster()).join(u'\n');
+        return row == GuideRow() ? GuideSection() : GuideSection{.id = u"effect"_s, .rows = {row}};
     }
 
     GuideSection commands() const
@@ -213,90 +181,42 @@ private:
                      .commands = m_step.commands,
                      .message = m_step.request.isEmpty() ? QString() : guide_words::text(m_step.request)};
         GuideSection section{.id = u"commands"_s, .rows = {row}};
+        const bool isLong = std::ranges::any_of(m_step.commands, [](const ProcedureCommand &each) {
+            return !each.title.isEmpty() && each.run.size() > 120;
+        });
+        if (isLong && (m_isRunnable || m_state.plan->kind().isOfSettings())) {
+            section.heading = GuideSections::tr("Commands");
+            section.isFolded = true;
+        }
         if (!m_step.expected.isEmpty())
             section.rows.push_back(
                 {.details = {GuideSections::tr("Expected: %1").arg(guide_words::text(m_step.expected))}});
         return section;
     }
 
-    std::vector<GuideRow> gates(const std::vector<Gate> &gates, bool isEntry) const
+    GuideRow rowFor(const GateStatus &status) const
     {
-        std::vector<GuideRow> rows;
-        rows.reserve(gates.size());
-        for (const Gate &gate : gates) {
-            // Questions come one at a time, in their own section.
-            const bool isQuestion = gate.kind == GateKind::Confirmed || gate.kind == GateKind::Proved;
-            if (!m_isCurrent || !isQuestion || m_state.isPassed(gate))
-                rows.push_back(rowFor(gate, isEntry));
-        }
-        return rows;
-    }
-
-    /// Gates of earlier steps that keep this one from going on.
-    std::vector<Gate> broken() const
-    {
-        std::vector<Gate> others;
-        for (const GateStatus &each : m_rollout.gates()) {
-            const auto isIt = [&each](const Gate &own) { return own.id == each.gate.id; };
-            if (std::none_of(m_step.entry.begin(), m_step.entry.end(), isIt) &&
-                std::none_of(m_step.exit.begin(), m_step.exit.end(), isIt))
-                others.push_back(each.gate);
-        }
-        return others;
-    }
-
-    /// As judged now for the current step, else as remembered. Absent: not judged yet.
-    std::optional<GateResult> resultOf(const Gate &gate) const
-    {
-        for (const GateStatus &each : m_rollout.gates()) {
-            if (m_isCurrent && each.gate.id == gate.id)
-                return each.result;
-        }
-        const auto memory = m_state.gates.find(gate.id);
-        if (memory == m_state.gates.end())
-            return std::nullopt;
-        return GateResult{.verdict = memory->second.verdict,
-                          .evidence = memory->second.evidence,
-                          .isProven = memory->second.isProven};
-    }
-
-    GuideRow rowFor(const Gate &gate, bool isEntry) const
-    {
-        GuideRow row{.id = gate.id, .text = guide_words::gate(gate)};
-        const auto override = std::find_if(m_state.overrides.begin(), m_state.overrides.end(),
-                                           [&gate](const GateOverride &each) { return each.gate == gate.id; });
-        const std::optional<GateResult> result = resultOf(gate);
-        const bool isAwaited = m_isCurrent && isEntry == m_isEntering;
-        if (!result || (m_isCurrent && !isAwaited && m_isEntering)) {
-            row.mark = GuideMark::None;
-            return row;
-        }
-        const auto statement = m_state.statements.find(gate.id);
-        row.mark = isEntry && result->verdict == Verdict::NotYet ? GuideMark::Bad : markOf(*result);
-        row.details << describe(*result, statement == m_state.statements.end() ? nullptr : &statement->second);
-        if (gate.kind == GateKind::NoWorse && result->holds() && !result->isProven) {
-            const bool isOpen = m_isCurrent && m_rollout.trial() && m_rollout.trial()->needsTime();
+        const GateResult &result = status.result;
+        GuideRow row{.id = status.gate.id, .mark = markOf(result), .text = guide_words::gate(status.gate)};
+        if (status.gate.kind == GateKind::NoWorse && result.holds() && !result.isProven) {
+            const bool isOpen = m_rollout.trial() && m_rollout.trial()->needsTime();
             row.mark = isOpen ? GuideMark::Waiting : GuideMark::Unknown;
             row.details = {isOpen ? GuideSections::tr("Something may be worse. Finding out takes up to three minutes.")
-                                  : guide_words::text(result->evidence)};
+                                  : guide_words::text(result.evidence)};
+            return row;
         }
-        if (override != m_state.overrides.end()) {
-            row.mark = GuideMark::Warning;
-            row.details << overrideLine(*override);
-        }
-
-        return row;
-    }
-
-    QString describe(const GateResult &result, const Statement *statement) const
-    {
-        QStringList parts{wordFor(result, statement)};
-        if (!result.evidence.isEmpty())
-            parts << guide_words::text(result.evidence);
-        if (result.at)
+        const bool isOwnGoal = !status.isEntry && m_state.stepWith(status.gate.id) == &m_step;
+        if (!isOwnGoal && result.verdict == Verdict::NotYet)
+            row.mark = GuideMark::Bad;
+        QStringList parts{guide_words::text(result.evidence)};
+        if (result.holds())
+            parts.prepend(result.isProven ? GuideSections::tr("Proven") : GuideSections::tr("Not proven"));
+        if (result.holds() && result.at)
             parts << GuideSections::tr("seen %1 ago")
                          .arg(words::age(std::chrono::duration_cast<Milliseconds>(m_now - *result.at)));
-        return parts.join(u" · "_s);
+        parts.removeAll(QString());
+        row.details << parts.join(u" · "_s);
+        return row;
     }
 
     GuideSection soak() const
@@ -326,12 +246,11 @@ private:
     const Rollout &m_rollout;
     const RolloutState &m_state;
     const ProcedureStep &m_step;
-    bool m_isCurrent;
-    bool m_isEntering;
+    bool m_isRunnable;
     TimePoint m_now;
 };
 
-/// To be visible to the end, whichever step is shown.
+/// To be visible to the end.
 GuideSection overrides(const RolloutState &state)
 {
     GuideSection section{.id = u"overrides"_s, .isCondition = true};
@@ -351,7 +270,8 @@ GuideSection onlyConfirmed(const RolloutState &state)
     for (const auto &[id, memory] : state.gates) {
         const Gate *gate = state.plan->gate(id);
         const auto statement = state.statements.find(id);
-        if (!gate || memory.verdict != Verdict::Holds || memory.isProven || statement == state.statements.end())
+        if (!gate || memory.verdict != Verdict::Holds || memory.isProven || statement == state.statements.end() ||
+            statement->second.isWaiver)
             continue;
         section.rows.push_back(
             {.mark = GuideMark::Good,
@@ -360,6 +280,15 @@ GuideSection onlyConfirmed(const RolloutState &state)
                              .arg(Wording::plain(statement->second.by, 80), words::moment(statement->second.utc))}});
     }
     section.heading = GuideSections::tr("Confirmed by people, not proven (%1)").arg(section.rows.size());
+    return section;
+}
+
+GuideSection unchecked(const RolloutState &state)
+{
+    GuideSection section{.id = u"unchecked"_s,
+                         .heading = GuideSections::tr("Not checked, because Rollcall could not see it")};
+    for (const QString &condition : uncheckedText(state, words::wording().language()))
+        section.rows.push_back({.mark = GuideMark::Unknown, .text = condition});
     return section;
 }
 
@@ -429,11 +358,12 @@ GuideSection interrupted(const GuideSessions::Interrupted &interrupted)
     return {.id = u"interrupted"_s, .rows = {row}, .alert = GuideMark::Warning};
 }
 
-std::vector<GuideSection> step(const Rollout &rollout, std::size_t step, TimePoint now)
+std::vector<GuideSection> step(const Rollout &rollout, TimePoint now, bool isRunnable)
 {
-    std::vector<GuideSection> sections = StepSections(rollout, step, now).make();
-    if (step == rollout.state().step && rollout.state().current())
-        addComparison(sections, rollout);
+    if (!rollout.state().current())
+        return {};
+    std::vector<GuideSection> sections = StepSections(rollout, now, isRunnable).make();
+    addComparison(sections, rollout);
     if (!rollout.state().overrides.empty())
         sections.push_back(overrides(rollout.state()));
     return sections;
@@ -473,8 +403,8 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
         if (GuideSection lost = losses(rollout); !lost.rows.empty())
             sections.push_back(std::move(lost));
     }
-    for (GuideSection &section :
-         std::array{overrides(state), absences(state, utc), inconclusive(state), onlyConfirmed(state), course(state)}) {
+    for (GuideSection &section : std::array{overrides(state), absences(state, utc), unchecked(state),
+                                            inconclusive(state), onlyConfirmed(state), course(state)}) {
         if (!section.rows.empty())
             sections.push_back(std::move(section));
     }

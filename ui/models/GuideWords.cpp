@@ -44,76 +44,6 @@ constexpr std::array Procedures{
     Name{"audit"_L1, QT_TRANSLATE_NOOP("GuideWords", "Check for high availability")},
 };
 
-constexpr std::array Phases{
-    Name{"notes"_L1, QT_TRANSLATE_NOOP("GuideWords", "Notes")},
-    Name{"backup"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
-    Name{"prepare"_L1, QT_TRANSLATE_NOOP("GuideWords", "Download")},
-    Name{"drain"_L1, QT_TRANSLATE_NOOP("GuideWords", "Drain")},
-    Name{"stop"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
-    Name{"replace"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"start"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
-    Name{"undrain"_L1, QT_TRANSLATE_NOOP("GuideWords", "Rejoin")},
-    Name{"soak"_L1, QT_TRANSLATE_NOOP("GuideWords", "Soak")},
-    Name{"own-work"_L1, QT_TRANSLATE_NOOP("GuideWords", "Change")},
-    Name{"undo-own-work"_L1, QT_TRANSLATE_NOOP("GuideWords", "Undo")},
-    Name{"stop-for-work"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
-    Name{"start-after-work"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
-    Name{"reboot"_L1, QT_TRANSLATE_NOOP("GuideWords", "Reboot")},
-    Name{"check-boot"_L1, QT_TRANSLATE_NOOP("GuideWords", "New boot")},
-    Name{"prove"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"verify"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"tidy"_L1, QT_TRANSLATE_NOOP("GuideWords", "Clean up")},
-    Name{"passwords"_L1, QT_TRANSLATE_NOOP("GuideWords", "Passwords")},
-    Name{"schema"_L1, QT_TRANSLATE_NOOP("GuideWords", "Schema")},
-    Name{"reload"_L1, QT_TRANSLATE_NOOP("GuideWords", "Reload")},
-    Name{"stop-all"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
-    Name{"start-again"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
-    Name{"start-new"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
-    Name{"backup-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
-    Name{"find-variables"_L1, QT_TRANSLATE_NOOP("GuideWords", "Variables")},
-    Name{"stage-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Prepare")},
-    Name{"edit-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
-    Name{"apply-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
-    Name{"undo-edit-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
-    Name{"undo-apply-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
-    Name{"verify-running"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"verify-changed"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"verify-back"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"install-node"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"check-background"_L1, QT_TRANSLATE_NOOP("GuideWords", "Migrations")},
-    Name{"await-background"_L1, QT_TRANSLATE_NOOP("GuideWords", "Migrations")},
-    Name{"migrate-late"_L1, QT_TRANSLATE_NOOP("GuideWords", "Migrations")},
-    Name{"check-gitlab"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"check-again"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
-    Name{"verify-web"_L1, QT_TRANSLATE_NOOP("GuideWords", "Versions")},
-    Name{"check-keys"_L1, QT_TRANSLATE_NOOP("GuideWords", "Settings")},
-    Name{"compare-secrets"_L1, QT_TRANSLATE_NOOP("GuideWords", "Secrets")},
-    Name{"compare-new-secrets"_L1, QT_TRANSLATE_NOOP("GuideWords", "Secrets")},
-    Name{"fetch"_L1, QT_TRANSLATE_NOOP("GuideWords", "Download")},
-    Name{"avoid-pgbouncer"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
-    Name{"save"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
-    Name{"choose-migrator"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
-    Name{"reset-migrator"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
-    Name{"other-hosts"_L1, QT_TRANSLATE_NOOP("GuideWords", "Other hosts")},
-    Name{"stop-web"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
-    Name{"drain-again"_L1, QT_TRANSLATE_NOOP("GuideWords", "Drain")},
-    Name{"undrain-again"_L1, QT_TRANSLATE_NOOP("GuideWords", "Rejoin")},
-    Name{"install"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"install-first"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"install-storage"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"roll-first"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"roll-next"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"roll-storage"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"undo-drain"_L1, QT_TRANSLATE_NOOP("GuideWords", "Rejoin")},
-    Name{"undo-undrain"_L1, QT_TRANSLATE_NOOP("GuideWords", "Drain")},
-    Name{"undo-stop"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
-    Name{"undo-stop-all"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
-    Name{"undo-start"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
-    Name{"undo-start-again"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
-    Name{"undo-replace"_L1, QT_TRANSLATE_NOOP("GuideWords", "Install")},
-    Name{"undo-prepare"_L1, QT_TRANSLATE_NOOP("GuideWords", "Clean up")},
-};
-
 constexpr std::array Strategies{
     Name{""_L1, QT_TRANSLATE_NOOP("GuideWords", "As the settings need it")},
     Name{"one-at-a-time"_L1, QT_TRANSLATE_NOOP("GuideWords", "One node at a time")},
@@ -192,13 +122,6 @@ QString procedure(const QString &id)
     return named(Procedures, id);
 }
 
-QString phase(const ProcedureStep &step)
-{
-    return std::ranges::any_of(Phases, [&step](const Name &name) { return name.id == step.name(); })
-               ? named(Phases, step.name())
-               : text(step.title);
-}
-
 QString strategy(const QString &id)
 {
     return named(Strategies, id);
@@ -207,6 +130,19 @@ QString strategy(const QString &id)
 QString gate(const Gate &gate)
 {
     return conditionText(gate, words::wording().language());
+}
+
+QString verdict(const GuideDraft &draft)
+{
+    const bool warns = draft.decision() == Plan::Decision::Warn;
+    const QString title = text(draft.steps()->title);
+    if (draft.reason(PlanReason::Kind::NotNow))
+        return GuideWords::tr("Not now: %1").arg(title);
+    if (draft.isUpgrade())
+        return (warns ? GuideWords::tr("Ready to upgrade to %1, with warnings")
+                      : GuideWords::tr("Ready to upgrade to %1"))
+            .arg(draft.steps()->to);
+    return (warns ? GuideWords::tr("Ready, with warnings: %1") : GuideWords::tr("Ready: %1")).arg(title);
 }
 
 QString position(std::size_t step, std::size_t count)

@@ -18,10 +18,10 @@ QString text(const GuideText &text);
 /// are.
 QString procedure(const QString &id);
 QString strategy(const QString &id);
-/// A step in one word, if there is one for it.
-QString phase(const ProcedureStep &step);
 /// What a gate asks for, such as `Stopped: app1`; for a question to the user, the question.
 QString gate(const Gate &gate);
+/// `Ready to upgrade to 11.7.13`, for a plan that can be started.
+QString verdict(const GuideDraft &draft);
 /// `Step 7 of 23`
 QString position(std::size_t step, std::size_t count);
 /// `10 to 15 min`

@@ -70,6 +70,12 @@ void CodeBlock::setPrompt(const QString &prompt, Tone tone)
     restyle();
 }
 
+void CodeBlock::showDiffs()
+{
+    m_showsDiffs = true;
+    restyle();
+}
+
 QPushButton *CodeBlock::addCopyButton(const QString &accessibleName)
 {
     m_copy = newButton(tr("Copy"), QStringLiteral("copyCommand"), ButtonRole::Link, this);
@@ -134,6 +140,15 @@ void CodeBlock::fill()
     QTextCursor writer(document());
     writer.insertText(text.left(m_prompt.size()), prompt);
     writer.insertText(text.mid(m_prompt.size()), QTextCharFormat());
+    for (QTextBlock line = document()->begin(); m_showsDiffs && line.isValid(); line = line.next()) {
+        if (!line.text().startsWith(u"- ") && !line.text().startsWith(u"+ "))
+            continue;
+        QTextCharFormat changed;
+        changed.setForeground(m_theme.colours().ink(line.text().startsWith(u'-') ? Tone::Critical : Tone::Ok));
+        QTextCursor whole(line);
+        whole.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+        whole.mergeCharFormat(changed);
+    }
     moveCursor(QTextCursor::Start);
 }
 

@@ -24,6 +24,8 @@ public:
     const QString &code() const { return m_code; }
     /// In front of the code, such as `app2$` or `212 ×`.
     void setPrompt(const QString &prompt, Tone tone = Tone::Neutral);
+    /// Colours the lines that begin with `- ` and `+ `.
+    void showDiffs();
     /// Adds a small button in the corner, named `copyCommand`, that emits copyWanted().
     QPushButton *addCopyButton(const QString &accessibleName);
 
@@ -49,6 +51,7 @@ private:
     QString m_code;
     QString m_prompt; ///< with the space after it
     Tone m_tone = Tone::Neutral;
+    bool m_showsDiffs = false;
     QPushButton *m_copy = nullptr;
     mutable QHash<int, int> m_heights; ///< by width, because nested layouts ask many times
 };

@@ -203,9 +203,13 @@ GateResult evaluateGate(const Gate &gate, const ClusterState &state, const GateC
             result.isForPerson = gate.takesOutput() && !result.holds();
             return result;
         }
-        result = gates::result(Verdict::Holds,
-                               QT_TRANSLATE_NOOP("Wording", "{person} confirmed it; it cannot be seen from outside."),
-                               {{u"person"_s, context.statement->by}});
+        result = gates::result(
+            Verdict::Holds,
+            context.statement->isWaiver
+                ? QT_TRANSLATE_NOOP("Wording",
+                                    "Not checked: Rollcall cannot see it, and {person} let the run go on without it.")
+                : QT_TRANSLATE_NOOP("Wording", "{person} confirmed it; it cannot be seen from outside."),
+            {{u"person"_s, context.statement->by}});
         result.isProven = false;
     }
     return result;

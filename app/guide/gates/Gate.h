@@ -88,6 +88,7 @@ struct Statement
     QDateTime utc = {};
     std::optional<ProofResult> proof = {}; ///< absent: they only said so
     bool isDespiteDoubt = false;           ///< they said so knowing what speaks against it; see GateResult::isDoubtful
+    bool isWaiver = false;                 ///< they saw nothing either, but let a run go on without it
     bool operator==(const Statement &) const = default;
 };
 

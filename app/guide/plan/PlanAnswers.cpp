@@ -27,6 +27,8 @@ public:
         : m_plan(prepared.plan),
           m_steps(prepared.steps->ok() ? &prepared.steps->value() : nullptr),
           m_trial(measurementOf(m_plan)),
+          m_pace(prepared.pace),
+          m_language(wording.language()),
           m_words(wording),
           m_phrases(wording.language(), nullptr)
     {}
@@ -46,39 +48,58 @@ public:
         return answer;
     }
 
+    bool isTimed() const { return canEstimate() && m_pace.untimed.empty(); }
+
     std::optional<int> minutes(Milliseconds soak) const
     {
         if (!canEstimate())
             return std::nullopt;
-        return minutesOf(std::ssize(m_steps->steps) + m_steps->request.values.value(u"replicas"_s).toInt(),
-                         std::ranges::count_if(m_steps->steps, &ProcedureStep::isSoak) * soak);
+        const qint64 steps = std::ssize(m_steps->steps) + m_steps->request.values.value(u"replicas"_s).toInt();
+        const Milliseconds time =
+            isTimed() ? knownTime(soak) : knownTime(soak) - m_pace.measured + std::chrono::minutes(steps);
+        const auto all = static_cast<int>(std::chrono::ceil<std::chrono::minutes>(time).count());
+        return all <= 10 ? std::max(1, all) : (all + 4) / 5 * 5;
     }
 
-    Answer duration(std::optional<int> minutes) const
+    Answer duration(Milliseconds soak) const
     {
+        const QString notKnown = say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes."));
         if (findReason(m_plan, Kind::Untried))
             return unknown(
-                say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")),
+                notKnown,
                 {say(QT_TRANSLATE_NOOP("Wording", "Background migrations can go on for days, while users work."))});
-        if (!minutes)
-            return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")));
+        if (!m_steps)
+            return unknown(notKnown);
         const bool isStaged = m_plan.path.size() > 1;
-        const double seconds = 60.0 * *minutes;
-        QString basis =
-            m_trial
-                ? say(QT_TRANSLATE_NOOP(
-                          "Wording",
-                          "Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time."),
-                      m_trial->migrationSeconds())
-                : say(QT_TRANSLATE_NOOP("Wording", "That is a guess: a minute a step, plus soak time."));
-        if (!m_trial && m_steps->step(PlanTrait::CopiesDatabase))
-            basis += u' ' + say(QT_TRANSLATE_NOOP("Wording", "A large database takes longer."));
-        const QString text = say(isStaged ? QT_TRANSLATE_NOOP("Wording", "The first stage takes about {value}.")
-                                          : QT_TRANSLATE_NOOP("Wording", "It takes about {value}."),
-                                 seconds);
-        return {{text, {basis}, Tone::Good},
-                about(seconds),
-                isStaged ? text : say(QT_TRANSLATE_NOOP("Wording", "in all."))};
+        QStringList basis;
+        if (isTimed())
+            basis << say(
+                m_pace.isBackupLongest && m_pace.measured > knownTime(soak) / 2
+                    ? QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here, most of it the backup.")
+                    : QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here, plus soak time."));
+        QStringList untimed;
+        for (const GuideText &name : m_pace.untimed)
+            untimed << name.in(m_language);
+        if (!untimed.isEmpty())
+            basis << m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Not timed on this site yet: {steps}.")},
+                                   {{"steps", m_phrases.list(untimed)}});
+        basis << migrations();
+        basis.removeAll(QString());
+        if (isTimed()) {
+            const double seconds = 60.0 * *minutes(soak);
+            const QString text = say(isStaged ? QT_TRANSLATE_NOOP("Wording", "The first stage takes about {value}.")
+                                              : QT_TRANSLATE_NOOP("Wording", "It takes about {value}."),
+                                     seconds);
+            return {{text, {basis.join(u' ')}, Tone::Good}, about(seconds), isStaged ? text : u""_s};
+        }
+        const auto least = double(std::chrono::floor<std::chrono::minutes>(knownTime(soak)).count() * 60);
+        if (least == 0)
+            return {
+                {notKnown, {basis.join(u' ')}, Tone::Unknown}, say(QT_TRANSLATE_NOOP("Wording", "Not known")), u""_s};
+        return {
+            {say(QT_TRANSLATE_NOOP("Wording", "It takes at least {value}."), least), {basis.join(u' ')}, Tone::Unknown},
+            say(QT_TRANSLATE_NOOP("Wording", "At least {value}"), least),
+            u""_s};
     }
 
     Answer wayBack() const
@@ -89,16 +110,16 @@ public:
             return {{say(QT_TRANSLATE_NOOP("Wording", "It cannot be undone once the replica is promoted.")),
                      {},
                      Tone::Warning},
-                    say(QT_TRANSLATE_NOOP("Wording", "Cannot be undone"))};
+                    say(QT_TRANSLATE_NOOP("Wording", "Is not possible"))};
         if (m_steps->kind().isMaintenance())
             return unknown(
                 say(QT_TRANSLATE_NOOP("Wording", "Rollcall guides the way back, but you must undo your own changes.")));
         if (m_steps->kind().change == ProcedureKind::Change::Nothing)
             return {{say(QT_TRANSLATE_NOOP("Wording", "A restart leaves nothing to undo.")), {}, Tone::Good},
-                    say(QT_TRANSLATE_NOOP("Wording", "Nothing to undo"))};
+                    say(QT_TRANSLATE_NOOP("Wording", "Is not needed"))};
         if (!m_steps->kind().isUpgrade())
             return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")), {}, Tone::Good},
-                    say(QT_TRANSLATE_NOOP("Wording", "Can be undone"))};
+                    say(QT_TRANSLATE_NOOP("Wording", "Works"))};
         if (findReason(m_plan, Kind::Untried))
             return wayBackByRestore();
         QStringList lasting;
@@ -126,32 +147,40 @@ private:
         return m_steps && !findReason(m_plan, Kind::Untried) && (m_trial || !isBeyondData(m_plan));
     }
 
-    int minutesOf(qint64 steps, Milliseconds soaks = {}) const
+    /// The steps that were timed here, the soak times, and the trial's migrations.
+    Milliseconds knownTime(Milliseconds soak) const
     {
-        const std::chrono::duration<double> migrations(m_trial ? m_trial->migrationSeconds() : 0);
-        const auto all = static_cast<int>(steps + std::chrono::ceil<std::chrono::minutes>(soaks + migrations).count());
-        return all <= 10 ? all : (all + 4) / 5 * 5;
+        return m_pace.measured + std::ranges::count_if(m_steps->steps, &ProcedureStep::isSoak) * soak +
+               Milliseconds(qRound64(1000 * (m_trial ? m_trial->migrationSeconds() : 0)));
+    }
+
+    /// Empty if there can be none.
+    QString migrations() const
+    {
+        if (!m_steps->kind().isUpgrade() || (m_trial && m_trial->migrations.empty()))
+            return {};
+        return m_trial ? say(QT_TRANSLATE_NOOP("Wording", "Migrations took {value} on the copy."),
+                             m_trial->migrationSeconds())
+                       : say(QT_TRANSLATE_NOOP("Wording", "Any migrations come on top."));
     }
 
     Answer downtime() const
     {
         const PlanReason *remark = findReason(m_plan, Kind::Downtime);
         const QString text = m_words.reason(remark ? *remark : PlanReason{Kind::Downtime});
-        if (!canEstimate() || !m_steps->kind().isUpgrade() || !m_steps->hasDowntime() ||
-            (remark && remark->values.contains(u"alone"_s)))
-            return {{text, {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "Downtime"))};
-        const double seconds =
-            60.0 * minutesOf(std::ranges::count_if(
-                       m_steps->steps, [this](const ProcedureStep &step) { return m_steps->isDowntime(step); }));
-        return {{say(QT_TRANSLATE_NOOP("Wording", "There will be downtime: all users are cut off for about {value}."),
-                     seconds),
-                 {m_trial ? say(QT_TRANSLATE_NOOP("Wording",
-                                                  "That is {value} of measured migrations, plus a minute a step."),
-                                m_trial->migrationSeconds())
-                          : say(QT_TRANSLATE_NOOP("Wording", "That is a guess, and migrations come on top."))},
-                 Tone::Warning},
-                about(seconds),
-                say(QT_TRANSLATE_NOOP("Wording", "of downtime for all users."))};
+        const bool isOneRestart =
+            m_steps && !findReason(m_plan, Kind::Untried) && m_steps->hasDowntime() &&
+            !(remark && remark->values.contains(u"alone"_s) && m_steps->nodes.size() > 1) &&
+            (m_steps->kind().isUpgrade() || m_steps->kind().change == ProcedureKind::Change::Nothing);
+        if (!isOneRestart)
+            return {{text, {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "Yes"))};
+        const QString last = m_pace.away
+                                 ? say(QT_TRANSLATE_NOOP("Wording", "The last restart here took {value}."),
+                                       double(std::chrono::ceil<std::chrono::seconds>(*m_pace.away).count()))
+                                 : say(QT_TRANSLATE_NOOP("Wording", "Rollcall has not timed a restart here yet."));
+        return {{text, {QString(last + u' ' + migrations()).trimmed()}, Tone::Warning},
+                say(QT_TRANSLATE_NOOP("Wording", "For one restart")),
+                u""_s};
     }
 
     Answer measuredLocks() const
@@ -161,7 +190,7 @@ private:
             return {{say(QT_TRANSLATE_NOOP("Wording", "On the copy, no migration was seen to block reads or writes.")),
                      {},
                      Tone::Good},
-                    say(QT_TRANSLATE_NOOP("Wording", "Nothing blocked"))};
+                    say(QT_TRANSLATE_NOOP("Wording", "Not at all"))};
         if (times.back().seconds < 1) // too brief for a second sentence
             times.resize(1);
         for (BlockedTime &time : times)
@@ -192,12 +221,11 @@ private:
                     "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
                 isRiskKnown ? QStringList{m_words.reason(*risk)} : QStringList());
         if (isRiskKnown)
-            return {{m_words.reason(*risk), {}, Tone::Warning},
-                    say(QT_TRANSLATE_NOOP("Wording", "May interrupt users"))};
+            return {{m_words.reason(*risk), {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "Possibly"))};
         if (risk)
             return unknown(m_words.reason(*risk));
         return {{say(QT_TRANSLATE_NOOP("Wording", "No step cuts users off.")), {}, Tone::Good},
-                say(QT_TRANSLATE_NOOP("Wording", "No downtime"))};
+                say(QT_TRANSLATE_NOOP("Wording", "Not at all"))};
     }
 
     Answer wayBackByRestore() const
@@ -209,7 +237,7 @@ private:
                                {{"number", QString::number(step - m_steps->steps.begin() + 1)}}),
                  {},
                  Tone::Warning},
-                say(QT_TRANSLATE_NOOP("Wording", "Undoing needs the backup"))};
+                say(QT_TRANSLATE_NOOP("Wording", "Needs the backup"))};
     }
 
     Answer wayBackOfUpgrade(const QStringList &lasting) const
@@ -221,7 +249,7 @@ private:
                              "Only the backup brings the old schema back. Restoring it took {value} on the copy."),
                          m_trial->restoreSeconds),
                      lasting, Tone::Warning},
-                    say(QT_TRANSLATE_NOOP("Wording", "Undoing needs the backup"))};
+                    say(QT_TRANSLATE_NOOP("Wording", "Needs the backup"))};
         if (isBeyondData(m_plan) && !isProven)
             return unknown(say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), lasting);
         if (isBeyondData(m_plan))
@@ -229,9 +257,10 @@ private:
                          "Wording",
                          "The schema can be rolled back. Read the upgrade notes for changes to data that cannot.")),
                      lasting, Tone::Unknown},
-                    say(QT_TRANSLATE_NOOP("Wording", "Can probably be undone"))};
-        const QString headline = say(isProven ? QT_TRANSLATE_NOOP("Wording", "Can be undone")
-                                              : QT_TRANSLATE_NOOP("Wording", "Can probably be undone"));
+                    say(QT_TRANSLATE_NOOP("Wording", "Probably works"))};
+        const QString headline = say(isProven && lasting.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Loses nothing")
+                                     : isProven                    ? QT_TRANSLATE_NOOP("Wording", "Works")
+                                                                   : QT_TRANSLATE_NOOP("Wording", "Probably works"));
         if (!lasting.isEmpty())
             return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back, but a rollback does not undo this:")),
                      lasting, Tone::Warning},
@@ -249,6 +278,8 @@ private:
     const Plan &m_plan;
     const ProcedurePlan *m_steps;
     const TrialResult *m_trial;
+    const Pace &m_pace;
+    Wording::Language m_language;
     PlanWording m_words;
     Phrases m_phrases;
 };
@@ -259,7 +290,12 @@ void addAnswers(PlanOutline &outline, const Preparation &prepared, Milliseconds 
 {
     const Answerer answerer(prepared, wording);
     outline.minutes = answerer.minutes(soak);
-    outline.answers = {answerer.cutOff(), answerer.duration(outline.minutes), answerer.wayBack()};
+    outline.isTimed = answerer.isTimed();
+    outline.answers = {answerer.cutOff(), answerer.duration(soak), answerer.wayBack()};
+    const Phrases phrases(wording.language(), nullptr);
+    outline.answers[0].label = phrases.text({QT_TRANSLATE_NOOP("Wording", "Users are cut off")});
+    outline.answers[1].label = phrases.text({QT_TRANSLATE_NOOP("Wording", "It takes")});
+    outline.answers[2].label = phrases.text({QT_TRANSLATE_NOOP("Wording", "Going back")});
 }
 
 } // namespace rollcall

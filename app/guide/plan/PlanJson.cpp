@@ -147,6 +147,7 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
     json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());
     json.insert(u"mayCutOff"_s, hasDowntime(prepared.plan) || !prepared.steps->ok() || isBeyondData(prepared.plan) ||
                                     disruptionOf(prepared.plan) != nullptr);
+    json.insert(u"minutesMeasured"_s, outline.isTimed);
     json.insert(u"answers"_s, answers);
     json.insert(u"tasks"_s, tasks);
     json.insert(u"versions"_s, versions);

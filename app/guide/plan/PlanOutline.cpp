@@ -55,6 +55,7 @@ public:
     PlanOutline outline(const Preparation &prepared, const PlanOutline::Options &options)
     {
         const Plan &plan = prepared.plan;
+        m_hasButtons = options.hasButtons;
         m_steps = prepared.steps->ok() ? &prepared.steps->value() : nullptr;
         if (const PlanReason *done = findReason(plan, Kind::NothingToDo)) {
             m_made.verdict = say(prepared.isUpToDate ? QT_TRANSLATE_NOOP("Wording", "You are up to date")
@@ -111,7 +112,14 @@ private:
     {
         return value.isEmpty() ? QString() : m_phrases.say({text}, {{"value", value}});
     }
-    QString say(const PlanReason &reason) const { return PlanWording(m_wording).reason(reason); }
+    QString say(const PlanReason &reason) const
+    {
+        if (m_hasButtons && reason.kind == Kind::DataOld && reason.values.contains(u"command"_s))
+            return say(
+                QT_TRANSLATE_NOOP("Wording", "The release data is {value} days old, so there may be newer versions."),
+                reason.values.value(u"days"_s));
+        return PlanWording(m_wording).reason(reason);
+    }
     QString once(const QString &text) { return m_said.contains(text) ? QString() : *m_said.insert(text); }
     static QStringList asOneLine(const QStringList &sentences)
     {
@@ -174,9 +182,8 @@ private:
                 m_made.trial.lines.push_back({once(say(*reason)), {reason->values.value(u"found"_s)}, Tone::Warning});
         }
         if (prepared.canBeTried && !m_made.answers.empty())
-            m_made.trial.lines.push_back({say(QT_TRANSLATE_NOOP(
-                "Wording",
-                "The answers above are guesses. A trial measures the migrations on a backup, away from production."))});
+            m_made.trial.lines.push_back({say(
+                QT_TRANSLATE_NOOP("Wording", "A trial measures the migrations on a backup, away from production."))});
     }
 
     void addWarnings(const Preparation &prepared)
@@ -314,6 +321,7 @@ private:
     const Wording &m_wording;
     Phrases m_phrases;
     const ProcedurePlan *m_steps = nullptr;
+    bool m_hasButtons = false;
     QSet<QString> m_said;
     PlanOutline m_made;
 };

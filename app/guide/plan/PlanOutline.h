@@ -20,8 +20,9 @@ struct PlanOutline
     };
     struct Answer : Line
     {
-        QString headline;     ///< `About 40 s`
-        QString caption = {}; ///< continues the headline, in place of the text
+        QString headline;                    ///< `About 40 s`
+        std::optional<QString> caption = {}; ///< continues the headline, in place of the text
+        QString label = {};                  ///< what it answers: `It takes`
     };
     struct Section
     {
@@ -34,6 +35,7 @@ struct PlanOutline
         Milliseconds soak = std::chrono::minutes(2);
         bool showsQuestions = false; ///< the reader sees the open questions, each with its reasons
         QSet<QString> affirmed = {}; ///< the conditions that the user says apply
+        bool hasButtons = false;     ///< the reader has them in place of commands
     };
 
     QString caveat;  ///< to be read before anything else; may be empty
@@ -41,6 +43,7 @@ struct PlanOutline
     /// Are users cut off, how long will it take, can it be undone? Empty if there is no way to what was asked for.
     std::vector<Answer> answers;
     std::optional<int> minutes;
+    bool isTimed = false; ///< otherwise `minutes` is a guess, which only scripts get
     std::vector<Blocker> blockers;
     std::vector<Line>
         circumstances; ///< a critical problem, a half-done upgrade, a rollback; each id is a reason's code

@@ -385,6 +385,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         remarkOnStoppedNodes(made.plan, made.steps->value(), state);
         remarkOnReach(made.plan, made.steps->value(), state);
         site.judge(made.plan, made.steps->value());
+        made.pace = Pace::of(made.steps->value(), request.times);
         made.decision = decisionWith(made.plan, made.checks);
     }
     const ProcedureStep *download = made.steps->ok() ? made.steps->value().step(PlanTrait::Downloads) : nullptr;

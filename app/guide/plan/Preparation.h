@@ -3,6 +3,7 @@
 #pragma once
 
 #include "audit/HostAnswers.h"
+#include "guide/plan/Pace.h"
 #include "guide/plan/Plan.h"
 #include "guide/plan/PlanQuestions.h"
 #include "guide/plan/PlanTasks.h"
@@ -40,6 +41,7 @@ struct GuideRequest
     std::optional<TrialResult> trial = {};
     std::vector<PastRollback> rollbacks = {};  ///< of this cluster, latest first
     std::optional<TrialResult> lastTrial = {}; ///< of an earlier plan; without `trial`, a failure is recalled
+    std::vector<PastTimes> times = {};         ///< latest first
 };
 
 /// Everything that is known before a procedure starts.
@@ -52,6 +54,7 @@ struct Preparation
     std::vector<PlanQuestion> questions; ///< including the denied ones
     std::vector<PlanTask> tasks;
     std::vector<SiteFact> site;
+    Pace pace;
     std::vector<VersionOffer> versions;
     std::vector<Check> checks;
     Plan::Decision decision = Plan::Decision::Go; ///< of the plan and the checks together

@@ -136,10 +136,7 @@ private:
                            .worked = forward.worked,
                            .request = text(ofLines(&Operations::Line::request, from.backCommands, nodes), nodes)};
         step.isByHand = forward.isByHand;
-        const auto restarts = [](const CommandTemplate &each) {
-            return each.operation == "service.restart"_L1 || each.operation == "service.start"_L1;
-        };
-        if (step.worked.isEmpty() && std::ranges::any_of(from.backCommands, restarts))
+        if (forward.traits.has(PlanTrait::BackRestarts))
             step.drained = step.worked = nodes;
         if (forward.traits.has(PlanTrait::RestoresAll))
             step.drained = step.worked = m_nodes.order;
@@ -242,6 +239,8 @@ private:
         step.exit = gates(from.exit, step.id, nodes);
         step.back = {text(from.backText, nodes), commands(from.backCommands, nodes), text(from.backLost, nodes)};
         step.source = from.source;
+        for (const QString &line : from.diff)
+            step.diff << m_values->filledText(line, touched.front());
         step.isSoak = from.isSoak;
         step.drained = inOrder(m_effects[u"drain"_s] + m_effects[u"work"_s]);
         step.worked = inOrder(m_effects[u"work"_s]);
@@ -250,6 +249,11 @@ private:
         step.traits = from.traits;
         if (cutsOff(step))
             step.traits.add(PlanTrait::CutsOff);
+        const auto restarts = [](const CommandTemplate &each) {
+            return each.operation == "service.restart"_L1 || each.operation == "service.start"_L1;
+        };
+        if (step.worked.isEmpty() && std::ranges::any_of(from.backCommands, restarts))
+            step.traits.add(PlanTrait::BackRestarts);
         step.settles = earlier(from.settles, touched);
         if (from.settles.contains(name))
             step.settles.append(step.id);

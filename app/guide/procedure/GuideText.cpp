@@ -20,7 +20,7 @@ constexpr qsizetype LongestValue = 400;
 constexpr qsizetype MostValues = 32;
 constexpr double LongestDuration = 1e13; // of milliseconds: beyond any that a clock tells
 
-QString valueText(const QJsonValue &value, const Phrases &phrases)
+QString valueText(const QJsonValue &value, const Phrases &phrases, const Wording::Language &language)
 {
     if (value.isString())
         return Wording::plain(value.toString(), LongestValue);
@@ -35,6 +35,8 @@ QString valueText(const QJsonValue &value, const Phrases &phrases)
     }
     if (value[u"worse"].isString())
         return Regression::reason(phrases, value.toObject());
+    if (value[u"text"].isString())
+        return GuideText::fromJson(value.toObject()).in(language);
     if (value.isObject()) {
         const double ms = value.toObject().value("ms"_L1).toDouble();
         return phrases.duration(Milliseconds(static_cast<qint64>(std::clamp(ms, 0.0, LongestDuration))));
@@ -51,7 +53,13 @@ QString GuideText::in(const Wording::Language &language) const
     const QByteArray many = plural.toUtf8();
     const QString phrase = phrases.text({one.constData(), many.isEmpty() ? nullptr : many.constData()}, count);
     return filled(Wording::plain(phrase, LongestText),
-                  [&](QStringView name) { return valueText(values.value(name), phrases); });
+                  [&](QStringView name) { return valueText(values.value(name), phrases, language); });
+}
+
+QString GuideText::asSentence(const Wording::Language &language) const
+{
+    const QString shown = in(language);
+    return shown.endsWith(u'.') || shown.endsWith(u'。') ? shown : Phrases(language, nullptr).sentence({shown});
 }
 
 QString GuideText::english() const

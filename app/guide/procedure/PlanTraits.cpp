@@ -7,9 +7,11 @@ namespace rollcall {
 const QStringList &PlanTraits::allNames()
 {
     static const QStringList names =
-        QStringLiteral("backs-up copies-database downloads migrates starts changes-all replaces-pods picks-replica "
-                       "reboots restores-all cuts-off starts-over all-but-one interruption in-turn keeps-first "
-                       "skips-lone-nodes by-role")
+        QStringLiteral(
+            "backs-up copies-database downloads migrates starts changes-all replaces-pods picks-replica "
+            "reboots restores-all cuts-off starts-over asks-first asks-again expects-silence back-restarts all-but-one "
+            "interruption in-turn keeps-first "
+            "skips-lone-nodes by-role")
             .split(u' ');
     return names;
 }

@@ -18,9 +18,13 @@ enum class PlanTrait {
     ReplacesPods,
     PicksReplica,
     Reboots,
-    RestoresAll, ///< its way back stops every node and restores them all
-    CutsOff,     ///< some users are cut off although other nodes run; never declared, but worked out
-    StartsOver,  ///< after a failure all of it is run again, since a later command may have undone an earlier one
+    RestoresAll,    ///< its way back stops every node and restores them all
+    CutsOff,        ///< some users are cut off although other nodes run; never declared, but worked out
+    StartsOver,     ///< after a failure all of it is run again, since a later command may have undone an earlier one
+    AsksFirst,      ///< its questions can be answered before the procedure starts
+    AsksAgain,      ///< no earlier go-ahead covers it
+    ExpectsSilence, ///< if its commands print nothing, that answers its questions
+    BackRestarts,   ///< its way back restarts nodes that it leaves running; never declared, but worked out
 
     // Of strategies
     AllButOne,

@@ -60,6 +60,7 @@ struct ProcedureStep
     GuideText request = {};   ///< to send to whoever runs the proxy; empty: none
     PlanTraits traits = {};
     bool isByHand = false; ///< Rollcall shows its commands, but never runs them
+    QStringList diff = {}; ///< a file's name, then the lines that its commands remove and add; not kept in journals
 
     /// The id without its nodes: `stop`.
     QString name() const { return id.section(u'.', -1); }

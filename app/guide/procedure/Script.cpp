@@ -16,6 +16,7 @@ namespace {
 QString brokenIntoLines(const QString &command)
 {
     constexpr qsizetype LongLine = 50;
+    constexpr qsizetype LongScript = 600;
     QString lines;
     QChar quote;
     qsizetype depth = 0;
@@ -27,6 +28,11 @@ QString brokenIntoLines(const QString &command)
         if (c == u' ' && quote.isNull() &&
             (lines.endsWith(" &&"_L1) || lines.endsWith(" ||"_L1) || (isLong && lines.endsWith(" |"_L1)))) {
             lines += u'\n' + QString(2 * (depth + (lines.endsWith(" |"_L1) ? 1 : 0)), u' ');
+            continue;
+        }
+        // Two quoted parts that touch are one word, so a long script in quotes can have a line for each statement.
+        if (c == u' ' && quote == u'\'' && lines.endsWith(u';') && command.size() > LongScript && isLong) {
+            lines += u" '\\\n'"_s;
             continue;
         }
         lines += c;
@@ -113,7 +119,9 @@ QStringList commandLines(const std::vector<ProcedureCommand> &commands)
         const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand && !command.run.contains(u'\n');
         QString prompt = command.host + u"$ "_s;
         for (const QString &line : isBroken ? brokenIntoLines(command.run).split(u'\n') : QStringList{command.run})
-            lines.append(std::exchange(prompt, QString(prompt.size(), u' ')) + line);
+            lines.append(isBroken && line.startsWith(u'\'') && lines.last().endsWith(u'\\')
+                             ? line
+                             : std::exchange(prompt, QString(prompt.size(), u' ')) + line);
     }
     return lines;
 }

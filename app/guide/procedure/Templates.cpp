@@ -321,6 +321,7 @@ private:
         }
         step.settles = each.texts("settles");
         step.covers = each.texts("covers");
+        step.diff = each.texts("diff");
         step.source = each.text("source");
         step.isSoak = each.flag("soak");
         step.isByHand = each.flag("byHand");

@@ -64,6 +64,7 @@ struct StepTemplate
     std::vector<GateTemplate> backExit;
     QStringList settles; ///< with its own name: once it is done, nothing is left to undo
     QStringList covers;
+    QStringList diff;
     QString source;
     bool isSoak = false;
     bool isByHand = false;

@@ -4,6 +4,7 @@
 
 #include "host/RunStatus.h"
 
+#include <QDateTime>
 #include <QJsonObject>
 
 namespace rollcall {
@@ -24,6 +25,7 @@ struct CommandRun
     qint64 bytes = 0;    ///< how much of the raw output that covers
     /// What the journal says was run, if the step has other commands now. Only a record: never offered or run.
     std::optional<QString> formerCommand = {};
+    QDateTime startedAt = {}; ///< from the event that began it
 
     /// The text of the command, for a transcript.
     QString commandIn(const ProcedureStep &ownStep) const;

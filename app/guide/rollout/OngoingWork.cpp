@@ -230,7 +230,12 @@ std::vector<OngoingWork::Author> OngoingWork::authors(const ClusterFile &file, c
 PlannedWork OngoingWork::read(const ClusterFile &file, const QString &folder)
 {
     PlannedWork all;
-    for (const Author &author : authors(file, folder)) {
+    for (Author &author : authors(file, folder)) {
+        // Nobody keeps its reason up to date any more.
+        if (QJsonObject &stop = author.work.stop; !author.isRunning && !stop.isEmpty())
+            stop = author.isInForce(file, QDateTime::currentDateTimeUtc())
+                       ? QJsonObject{{u"why"_s, u"ended"_s}, {u"procedure"_s, stop.value(u"procedure")}}
+                       : QJsonObject();
         if (author.isRunning || !author.work.isEmpty())
             combine(all, author.work);
     }
@@ -249,6 +254,8 @@ void OngoingWork::combine(PlannedWork &all, const PlannedWork &told)
         all.reconfiguringUntil = told.reconfiguringUntil;
     if (all.hold.isEmpty())
         all.hold = told.hold;
+    if (all.stop.isEmpty())
+        all.stop = told.stop;
     if (!all.upgrade)
         all.upgrade = told.upgrade;
 }

@@ -154,11 +154,9 @@ std::vector<GuideText> lossesOf(const RolloutState &state, const ClusterStatePtr
     return cluster ? lossesIn(state, *cluster) : lossesIn(state, {});
 }
 
-Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState &cluster)
+Result<void> checkRollback(const RolloutState &state, const ClusterState &cluster)
 {
-    const ProcedurePlan &plan = *state.plan;
-    ProcedureRequest request = plan.request;
-    if (request.kind().isFailover()) {
+    if (const ProcedureRequest &request = state.plan->request; request.kind().isFailover()) {
         const TargetState *chosen = databaseNamed(cluster, request.node);
         if (!chosen || databaseRole(chosen->facts) != "replica"_L1)
             return Error{
@@ -166,6 +164,15 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
                 u"%1 is not seen to be a replica any more, and a promotion cannot be undone; finish the failover instead"_s
                     .arg(Wording::plain(request.node))};
     }
+    return {};
+}
+
+Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState &cluster)
+{
+    if (const Result<void> possible = checkRollback(state, cluster); !possible)
+        return possible.error();
+    const ProcedurePlan &plan = *state.plan;
+    ProcedureRequest request = plan.request;
     if (!request.undo.isEmpty()) { // a rollback that was aborted: what is left of it
         const std::size_t first = plan.step(u"schema"_s) ? 1 : 0;
         request.undo = request.undo.mid(static_cast<qsizetype>(std::max(state.step, first) - first));
@@ -198,9 +205,8 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
     return ProcedureBook::builtIn(plan.product).value().plan(*cluster.file, request);
 }
 
-GuideText schemaNotice(const ProcedurePlan &plan)
+static GuideText noticeOf(const QString &schema)
 {
-    const QString schema = plan.request.values.value(u"schema"_s);
     if (schema.isEmpty())
         return {};
     return {.text = QString::fromUtf8(
@@ -211,15 +217,30 @@ GuideText schemaNotice(const ProcedurePlan &plan)
                                                    "compare the migrations before and after."))};
 }
 
+GuideText schemaNotice(const ProcedurePlan &plan)
+{
+    return noticeOf(plan.request.values.value(u"schema"_s));
+}
+
+GuideText schemaNotice(const RolloutState &state, const ClusterState &cluster)
+{
+    return noticeOf(schemaSince(state, cluster));
+}
+
+bool mayHaveMigrated(const RolloutState &state, const ClusterState &cluster)
+{
+    return schemaSince(state, cluster) != u"same";
+}
+
 std::vector<GuideText> lossNotices(const ProcedurePlan &plan)
 {
     const QMap<QString, QString> &values = plan.request.values;
     if (!values.contains(u"schema"_s))
         return {};
-    const bool mayHaveMigrated = values[u"schema"_s] != u"same";
+    const bool mayHaveMoved = values[u"schema"_s] != u"same";
     const bool hasLosses = values.contains(u"hasLosses"_s); // releases before 0.4 did not note that
-    if (std::vector<GuideText> changes = lastingChangesOf(plan, mayHaveMigrated);
-        hasLosses || (mayHaveMigrated && !changes.empty()))
+    if (std::vector<GuideText> changes = lastingChangesOf(plan, mayHaveMoved);
+        hasLosses || (mayHaveMoved && !changes.empty()))
         return changes;
     return {{QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Nothing is lost."))}};
 }

@@ -10,10 +10,15 @@ namespace rollcall {
 std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state);
 /// What those steps cannot bring back, each once. `cluster` may be null.
 std::vector<GuideText> lossesOf(const RolloutState &state, const ClusterStatePtr &cluster);
+/// `rollback.promoted`: there is no way back.
+Result<void> checkRollback(const RolloutState &state, const ClusterState &cluster);
 /// The way back as a procedure of its own. `rollback.nothing`; `rollback.outdated`: the nodes have moved on since.
 Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState &cluster);
 /// Whether the schema has moved. Empty unless the plan rolls back an upgrade.
 GuideText schemaNotice(const ProcedurePlan &plan);
+/// The same for an upgrade that is under way.
+GuideText schemaNotice(const RolloutState &state, const ClusterState &cluster);
+bool mayHaveMigrated(const RolloutState &state, const ClusterState &cluster);
 /// What stays after such a rollback, or that nothing is lost. Nothing where its steps say what they lose.
 std::vector<GuideText> lossNotices(const ProcedurePlan &plan);
 /// How the old version does on a schema that has or may have moved. Empty if nothing is known.

@@ -433,7 +433,7 @@ bool Rollout::advance()
         if (!step->isSoak)
             return record(newEvent(Kind::Done)).ok();
         m_calmSince = m_clock.now();
-        m_wasDisturbed = false;
+        m_disturbance = {};
         return record(newEvent(Kind::Soaking)).ok();
     case Phase::Soaking:
         return advanceSoak();
@@ -466,18 +466,18 @@ bool Rollout::advanceSoak()
     if (m_cluster->isOffline || m_cluster->isPaused)
         disturbedBy(QT_TRANSLATE_NOOP("Wording", "The cluster was not watched for a while."));
     // Nobody looked: this process has only just taken over, or the computer slept.
-    if (!m_calmSince && !m_wasDisturbed)
+    if (!m_calmSince && m_disturbance.isEmpty())
         disturbedBy(QT_TRANSLATE_NOOP("Wording", "The cluster was not watched for a while."));
     if (disturbance) {
         m_calmSince.reset();
-        if (!std::exchange(m_wasDisturbed, true) && soak::holdOf(m_state).isEmpty()) {
+        if (std::exchange(m_disturbance, *disturbance).isEmpty() && soak::holdOf(m_state).isEmpty()) {
             RolloutEvent disturbed = newEvent(Kind::Disturbed);
             disturbed.evidence = *disturbance;
             std::ignore = record(disturbed);
         }
         return false;
     }
-    m_wasDisturbed = false;
+    m_disturbance = {};
     if (!m_calmSince)
         m_calmSince = m_clock.now();
     const auto calm = std::chrono::duration_cast<Milliseconds>(m_clock.now() - *m_calmSince);

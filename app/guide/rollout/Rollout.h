@@ -87,8 +87,8 @@ public:
     /// On hold: inserts the steps that keep users from the changed nodes.
     Result<void> setAside();
     bool canSetAside() const;
-    /// For gates that ask a person.
-    Result<void> confirm(const QString &gate);
+    /// For gates that ask a person. See Statement::isWaiver.
+    Result<void> confirm(const QString &gate, bool isWaiver = false);
     /// Output for a gate that wants a proof; the result says what is wrong with it. Good or not, it is in the journal.
     Result<ProofResult> prove(const QString &gate, const QString &pasted);
 
@@ -122,6 +122,8 @@ public:
     std::optional<TimeRange> timeLeft() const;
     /// Soaking: how long it still takes if nothing is red.
     std::optional<Milliseconds> soakLeft() const;
+    /// Soaking: what is red at the moment. Empty: nothing.
+    const GuideText &disturbance() const { return m_disturbance; }
 
 Q_SIGNALS:
     /// Anything of the above may be another.
@@ -168,7 +170,7 @@ private:
     bool m_isHeld = false;                ///< something that has to last does not
     std::map<QString, TimePoint> m_begun; ///< steps that this process saw begin: the wall clock may be set meanwhile
     std::optional<TimePoint> m_calmSince; ///< Soaking, and watched without a break: nothing was red since
-    bool m_wasDisturbed = false;          ///< and is still
+    GuideText m_disturbance;
     std::map<QString, std::vector<RequestSample>> m_requests;
     /// What this program asked a node, to be told from what others do.
     struct OwnRequests

@@ -141,6 +141,8 @@ QJsonObject RolloutEvent::toJson() const
     case Kind::Stated:
         if (statement.isDespiteDoubt)
             object.insert(u"despiteDoubt"_s, true);
+        if (statement.isWaiver)
+            object.insert(u"waiver"_s, true);
         if (statement.proof)
             object.insert(u"proof"_s, QJsonObject{{u"good"_s, statement.proof->isGood},
                                                   {u"evidence"_s, statement.proof->evidence.toJson()}});
@@ -219,6 +221,7 @@ Result<RolloutEvent> RolloutEvent::fromJson(const QJsonObject &object)
     } else if (event.kind == Kind::Stated) {
         event.statement = {event.by, event.utc};
         event.statement.isDespiteDoubt = object.value("despiteDoubt"_L1).toBool();
+        event.statement.isWaiver = object.value("waiver"_L1).toBool();
         if (const auto proof = json::object(object, "proof"_L1))
             event.statement.proof = ProofResult{proof->value("good"_L1).toBool(),
                                                 GuideText::fromJson(proof->value("evidence"_L1).toObject())};

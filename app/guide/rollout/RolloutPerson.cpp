@@ -122,7 +122,7 @@ Result<void> Rollout::setAside()
     return recordAct(std::move(added));
 }
 
-Result<void> Rollout::confirm(const QString &gate)
+Result<void> Rollout::confirm(const QString &gate, bool isWaiver)
 {
     const GateStatus *of = status(gate);
     if (!of)
@@ -135,7 +135,8 @@ Result<void> Rollout::confirm(const QString &gate)
                                         "reason"_s};
     RolloutEvent stated = newEvent(Kind::Stated);
     stated.gate = gate;
-    stated.statement = {.by = m_options.person, .utc = stated.utc, .isDespiteDoubt = of->result.isDoubtful};
+    stated.statement = {
+        .by = m_options.person, .utc = stated.utc, .isDespiteDoubt = of->result.isDoubtful, .isWaiver = isWaiver};
     return recordAct(std::move(stated));
 }
 

@@ -32,17 +32,6 @@ struct Span
     Milliseconds length{0};
     bool isOver = true;
 };
-/// Since when the step has seen the node healthy; invalid: it has not. Its other conditions may take far longer.
-QDateTime healthySince(const RolloutState &state, const ProcedureStep &step, const QString &node)
-{
-    for (const Gate &gate : step.exit) {
-        const auto memory = state.gates.find(gate.id);
-        if (gate.kind == GateKind::Healthy && gate.nodes.contains(node) && memory != state.gates.end() &&
-            memory->second.verdict == GateResult::Verdict::Holds)
-            return memory->second.since;
-    }
-    return {};
-}
 
 /// How long a node was stopped, or out of the proxy.
 Span lengthOf(const RolloutState &state, const QDateTime &utc, const QString &node, bool isDown)
@@ -304,6 +293,17 @@ std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &
     return absences;
 }
 
+QDateTime healthySince(const RolloutState &state, const ProcedureStep &step, const QString &node)
+{
+    for (const Gate &gate : step.exit) {
+        const auto memory = state.gates.find(gate.id);
+        if (gate.kind == GateKind::Healthy && gate.nodes.contains(node) && memory != state.gates.end() &&
+            memory->second.verdict == GateResult::Verdict::Holds)
+            return memory->second.since;
+    }
+    return {};
+}
+
 bool isOutOfProxy(const RolloutState &state, const QString &node)
 {
     return state.plan->nodes.size() > 1 && state.current() && state.current()->drained.contains(node) &&
@@ -321,6 +321,31 @@ std::vector<const Gate *> inconclusiveOf(const RolloutState &state)
         }
     }
     return gates;
+}
+
+std::vector<const Gate *> uncheckedOf(const RolloutState &state)
+{
+    std::vector<const Gate *> gates;
+    for (const auto &[id, statement] : state.statements) {
+        const auto memory = state.gates.find(id);
+        if (const Gate *gate = state.plan->gate(id);
+            gate && statement.isWaiver && memory != state.gates.end() && !memory->second.isProven)
+            gates.push_back(gate);
+    }
+    return gates;
+}
+
+QStringList uncheckedText(const RolloutState &state, const Wording::Language &language)
+{
+    std::map<GateKind, QStringList> nodes;
+    for (const Gate *gate : uncheckedOf(state))
+        nodes[gate->kind] += gate->nodes;
+    QStringList lines;
+    for (auto &[kind, names] : nodes) {
+        names.removeDuplicates();
+        lines << conditionText({.kind = kind, .nodes = names}, language);
+    }
+    return lines;
 }
 
 QString accountForRollback(const RolloutState &state, const ClusterState &cluster)
@@ -401,10 +426,16 @@ std::vector<GuideText> experienceOf(const RolloutState &state)
         add(QT_TRANSLATE_NOOP("Wording", "No incident began while the guide was watching."));
     for (const QString &incident : impact.incidents)
         add(QT_TRANSLATE_NOOP("Wording", "Incident: {value}"), incident);
-    add(QT_TRANSLATE_NOOP("Wording", "Interruptions of the procedure: {value}."),
-        state.interruptions + qint64{prior[u"interruptions"].toInt()});
-    add(QT_TRANSLATE_NOOP("Wording", "Overridden conditions: {value}."),
-        static_cast<qint64>(state.overrides.size()) + prior[u"overrides"].toInt());
+    const auto count = [&add](const char *text, qint64 number) {
+        if (number > 0)
+            add(text, number);
+    };
+    count(QT_TRANSLATE_NOOP("Wording", "Interruptions of the procedure: {value}."),
+          state.interruptions + qint64{prior[u"interruptions"].toInt()});
+    count(QT_TRANSLATE_NOOP("Wording", "Overridden conditions: {value}."),
+          std::ssize(state.overrides) + prior[u"overrides"].toInt());
+    count(QT_TRANSLATE_NOOP("Wording", "Conditions that could not be checked: {value}."),
+          std::ssize(uncheckedOf(state)));
     return lines;
 }
 

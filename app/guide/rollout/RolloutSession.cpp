@@ -9,6 +9,7 @@
 #include <QDir>
 #include <QFile>
 #include <QLockFile>
+#include <QPointer>
 
 namespace rollcall {
 
@@ -60,6 +61,7 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
       m_clock(clock),
       m_rollout(std::move(rollout)),
       m_runner(*m_rollout, clock),
+      m_proceeding(clock.makeTimer([this] { proceed(); })),
       m_options{.workFolder = options.workFolder,
                 .isRehearsal = options.isRehearsal,
                 .clusterFile = options.clusterFile,
@@ -71,6 +73,10 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
     openWork();
     connect(m_rollout.get(), &Rollout::changed, this, &RolloutSession::follow);
     connect(&m_runner, &StepRunner::changed, this, &RolloutSession::changed);
+    connect(this, &RolloutSession::changed, this, [this] {
+        if (m_goAhead)
+            m_proceeding->startAt(m_clock.now());
+    });
     connect(&m_runner, &StepRunner::stopped, this, [this] { m_cluster.probeNow({}); });
 }
 
@@ -103,16 +109,70 @@ Result<RolloutSession::Options> RolloutSession::turnBack()
         return Error{u"journal.exists"_s, u"%1 is there already"_s.arg(back.journal)};
     if (!state.isOver() && state.openRun())
         return Error{u"rollout.not_allowed"_s, u"a command is still running"_s};
-    RolloutState latest = state;
-    if (!state.isOver()) // the journal gets these figures only with the abort
-        latest.impact = m_rollout->impact();
-    Result<ProcedurePlan> plan = planRollback(latest, *m_cluster.state());
+    Result<ProcedurePlan> plan = wayBack();
     if (!plan)
         return plan.error();
     if (const Result<void> aborted = state.isOver() ? Result<void>() : m_rollout->abort(u"rollback"_s); !aborted)
         return aborted.error();
     back.plan = std::move(plan).value();
     return back;
+}
+
+Result<ProcedurePlan> RolloutSession::wayBack() const
+{
+    RolloutState latest = m_rollout->state();
+    if (!latest.isOver()) // the journal gets these figures only with the abort
+        latest.impact = m_rollout->impact();
+    return planRollback(latest, *m_cluster.state());
+}
+
+Result<RunScope> RolloutSession::scope() const
+{
+    return RunScope::of(*m_rollout->state().plan, m_rollout->state().step, *m_cluster.state(), m_options.isRehearsal);
+}
+
+void RolloutSession::run(RunScope shown)
+{
+    GoAhead::Hands hands{.offer = [this] { return m_runner.offer(); },
+                         .run = [this](const StepOffer &offer) { return m_runner.run(offer, false); },
+                         .trouble = [this] { return m_runner.trouble(); },
+                         .check =
+                             [this](const std::vector<StepOffer::Command> &checks, LoginCheck::Done done) {
+                                 m_logins = std::make_unique<LoginCheck>(m_clock, checks, std::move(done));
+                             },
+                         .rehearse =
+                             [this](const GoAhead::Done &done) {
+                                 m_cluster.rehearse(*m_rollout->state().plan, *m_rollout->state().current(),
+                                                    [self = QPointer(this), done](const Result<void> &result) {
+                                                        done(result);
+                                                        if (self)
+                                                            self->m_cluster.probeNow({});
+                                                    });
+                             }};
+    m_goAhead =
+        std::make_unique<GoAhead>(*m_rollout, m_clock, std::move(shown), std::move(hands), Wording(m_options.language));
+    connect(m_goAhead.get(), &GoAhead::changed, this, [this] {
+        publishWork();
+        Q_EMIT changed();
+    });
+    publishWork();
+    Q_EMIT changed();
+}
+
+void RolloutSession::endRun()
+{
+    m_goAhead.reset();
+    m_logins.reset();
+    publishWork();
+    Q_EMIT changed();
+}
+
+void RolloutSession::proceed()
+{
+    if (!m_goAhead)
+        return;
+    m_goAhead->proceed();
+    publishWork();
 }
 
 void RolloutSession::follow()
@@ -139,6 +199,8 @@ void RolloutSession::openWork()
 void RolloutSession::publishWork()
 {
     PlannedWork planned = m_rollout->expectations();
+    if (const RunStop *stop = m_goAhead && !m_rollout->state().isOver() ? m_goAhead->stop() : nullptr)
+        planned.stop = evidenceOf(*stop, *m_rollout);
     const bool isChanged = planned != m_published;
     m_published = std::move(planned);
     const RolloutState &state = m_rollout->state();

@@ -5,6 +5,7 @@
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/Rollout.h"
 #include "guide/rollout/StepRunner.h"
+#include "guide/run/GoAhead.h"
 
 #include <QObject>
 #include <functional>
@@ -24,6 +25,8 @@ public:
     /// The shortest time between two early probes of a target.
     static constexpr Milliseconds BetweenProbes{5000};
 
+    /// Has the built-in cluster act out a step. The last argument may be empty.
+    using Rehearse = std::function<void(const ProcedurePlan &, const ProcedureStep &, GoAhead::Done)>;
     /// All that the session needs from a watch. The destructor still calls `expect`.
     struct Cluster
     {
@@ -31,6 +34,7 @@ public:
         std::function<void(const PlannedWork &)> expect;
         std::function<void(TargetId)> probeNow; ///< an invalid id means all targets
         std::function<QString(const QString &)> withoutSecrets;
+        Rehearse rehearse = {}; ///< for a run that is a rehearsal
     };
     struct Options
     {
@@ -57,6 +61,18 @@ public:
     /// one that was begun. With an error of planRollback(), nothing has changed.
     Result<Options> turnBack();
 
+    /// The plan that turnBack() would begin now.
+    Result<ProcedurePlan> wayBack() const;
+
+    /// What a go-ahead would cover now.
+    Result<RunScope> scope() const;
+    /// Call once the person has seen the scope and consented. It replaces an earlier go-ahead.
+    void run(RunScope shown);
+    /// From now on, each step needs its own consent again. The commands of the current one go on.
+    void endRun();
+    /// Null: there is none.
+    GoAhead *goAhead() const { return m_goAhead.get(); }
+
     Rollout &rollout() { return *m_rollout; }
     StepRunner &runner() { return m_runner; }
     /// Why other processes cannot be told of the work; empty if they can.
@@ -71,6 +87,7 @@ Q_SIGNALS:
 private:
     RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options);
     void follow();
+    void proceed();
     void openWork();
     void publishWork();
     /// Writes new dumps, and what could not be written before.
@@ -81,6 +98,9 @@ private:
     Clock &m_clock;
     std::unique_ptr<Rollout> m_rollout;
     StepRunner m_runner;
+    std::unique_ptr<GoAhead> m_goAhead;
+    std::unique_ptr<LoginCheck> m_logins;
+    std::unique_ptr<Timer> m_proceeding; ///< so that a run never acts from within a change of the rollout
     std::unique_ptr<OngoingWork> m_work; ///< null once the procedure is over, or if it cannot be written
     bool m_isNewWork = false;
     QString m_workTrouble;

@@ -352,6 +352,7 @@ void RolloutState::take(const RolloutEvent &event)
     case Kind::Run:
         if (!openRun()) {
             runs.push_back(event.run);
+            runs.back().startedAt = event.utc;
             break;
         }
         runs.back().status = event.run.status;

@@ -55,6 +55,8 @@ void proveByOutput(Rollout &rollout, const QDateTime &utc)
     const auto done = successesOf(rollout.state());
     if (done.size() != step.commands.size())
         return;
+    const bool isSilent = step.traits.has(PlanTrait::ExpectsSilence) &&
+                          std::ranges::all_of(done, [](const auto &each) { return each.second->output.isEmpty(); });
     std::map<QString, QString> outputs; // by gate
     for (const Gate &gate : step.exit) {
         for (const auto &[index, run] : done) {
@@ -69,9 +71,11 @@ void proveByOutput(Rollout &rollout, const QDateTime &utc)
         std::ignore = rollout.prove(gate, output);
     const GuideText succeeded{
         .text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Every command of the step succeeded on its host."))};
+    const GuideText silent{
+        .text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "The commands of the step found nothing."))};
     for (const Gate &gate : step.exit) {
-        if (gate.isProvenByRun)
-            std::ignore = rollout.proveByRun(gate.id, {true, succeeded});
+        if (gate.isProvenByRun || (isSilent && gate.kind == GateKind::Confirmed))
+            std::ignore = rollout.proveByRun(gate.id, {true, gate.isProvenByRun ? succeeded : silent});
     }
 }
 

@@ -51,7 +51,7 @@ SharedWork SharedWork::own(const ClusterFile &file, const QString &folder, const
 {
     SharedWork all;
     for (OngoingWork::Author &author : OngoingWork::authors(file, folder)) {
-        author.work.hold = {};
+        author.work.hold = author.work.stop = {};
         author.about[u"by"] = thisUser();
         if (author.isInForce(file, now))
             all.add({author.work, QJsonArray{author.about}});

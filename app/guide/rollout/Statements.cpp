@@ -31,7 +31,7 @@ const Statement *statementOfReach(const RolloutState &state, const Gate &gate)
         const Gate *other = state.plan->gate(entry.first);
         const Statement &statement = entry.second;
         if (!other || (other->kind != GateKind::UsersServed && other->kind != GateKind::InProxy) ||
-            isOutdated(state, statement) || (statement.proof && !statement.proof->isGood))
+            isOutdated(state, statement) || statement.isWaiver || (statement.proof && !statement.proof->isGood))
             continue;
         const bool fits = std::ranges::any_of(gate.nodes, [&](const QString &node) {
             return other->nodes.contains(node) && !wasDrainedSince(state, node, statement.utc);

@@ -30,7 +30,47 @@ bool handToTerminal(const Commands &commands)
     return openInTerminal(remote, StepRunner::tr("Press Enter to run this, or Ctrl+C to leave it."));
 }
 
+QString loginOf(const QString &host, const ClusterFile &file)
+{
+    if (file.kubernetes && host == file.targetName(file.workloadId()))
+        return RemoteCommand::Here;
+    for (const DatabaseServer &server : file.database.servers) {
+        if (server.name == host)
+            return server.ssh;
+    }
+    const auto node = std::ranges::find(file.nodes, host, &Node::name);
+    if (node == file.nodes.end())
+        return host == "proxy"_L1 ? file.ssh.proxy : host == "database"_L1 ? file.ssh.database : QString();
+    if (host == "proxy"_L1 || host == "database"_L1)
+        return {}; // it could mean either machine
+    return file.settings(TargetId{int(node - file.nodes.begin())}).ssh;
+}
+
 } // namespace
+
+StepOffer wholeOfferOf(const ProcedureStep &step, const ClusterFile &file)
+{
+    StepOffer offer{.step = step.id, .limit = file.rules->upgradeLimit};
+    for (std::size_t i = 0; i < step.commands.size(); ++i) {
+        const ProcedureCommand &command = step.commands[i];
+        if (const QString login = loginOf(command.host, file); login.isEmpty() || step.isByHand)
+            offer.byHand.push_back(command);
+        else
+            offer.commands.push_back({i, command.host, {login, file.jumpHost, command.run}});
+        offer.isInteractive = offer.isInteractive || command.run.contains("sudoedit "_L1);
+    }
+    return offer;
+}
+
+bool asksForPassword(const QString &output)
+{
+    static const QRegularExpression AsksForPassword(
+        u"^sudo(-rs)?: .*((password|terminal|authentication) is required|must "
+        u"have a tty)|fe_sendauth: no password supplied|"
+        "Permission denied \\(.*password"_s,
+        QRegularExpression::MultilineOption);
+    return output.contains(AsksForPassword);
+}
 
 bool StepOffer::needsSsh() const
 {
@@ -62,24 +102,8 @@ QString StepRunner::trouble() const
     if (!open || !m_file || state.isOver())
         return {};
     // Anybody can write a journal, so only the cluster file decides where to log in.
-    const QString login = loginOf(state.current()->commands[open->command].host);
+    const QString login = loginOf(state.current()->commands[open->command].host, *m_file);
     return !login.isEmpty() && login == open->login ? QString() : u"the cluster file does not have this login"_s;
-}
-
-QString StepRunner::loginOf(const QString &host) const
-{
-    if (m_file->kubernetes && host == m_file->targetName(m_file->workloadId()))
-        return RemoteCommand::Here;
-    for (const DatabaseServer &server : m_file->database.servers) {
-        if (server.name == host)
-            return server.ssh;
-    }
-    const auto node = std::ranges::find(m_file->nodes, host, &Node::name);
-    if (node == m_file->nodes.end())
-        return host == "proxy"_L1 ? m_file->ssh.proxy : host == "database"_L1 ? m_file->ssh.database : QString();
-    if (host == "proxy"_L1 || host == "database"_L1)
-        return {}; // it could mean either machine
-    return m_file->settings(TargetId{int(node - m_file->nodes.begin())}).ssh;
 }
 
 StepOffer StepRunner::offer(bool isWhole) const
@@ -89,15 +113,8 @@ StepOffer StepRunner::offer(bool isWhole) const
         !m_rollout.unsafeGates().empty())
         return {};
     const ProcedureStep &step = *state.current();
-    StepOffer offer{.step = step.id, .limit = m_file->rules->upgradeLimit, .earlierRuns = state.runs.size()};
-    for (std::size_t i = 0; i < step.commands.size(); ++i) {
-        const ProcedureCommand &command = step.commands[i];
-        if (const QString login = loginOf(command.host); login.isEmpty() || step.isByHand)
-            offer.byHand.push_back(command);
-        else
-            offer.commands.push_back({i, command.host, {login, m_file->jumpHost, command.run}});
-        offer.isInteractive = offer.isInteractive || command.run.contains("sudoedit "_L1);
-    }
+    StepOffer offer = wholeOfferOf(step, *m_file);
+    offer.earlierRuns = state.runs.size();
     const auto done = successesOf(state);
     const auto first =
         std::ranges::find_if(offer.commands, [&done](const auto &each) { return !done.contains(each.index); });
@@ -125,12 +142,13 @@ Result<void> StepRunner::check(const StepOffer &consented) const
     return {};
 }
 
-Result<void> StepRunner::run(const StepOffer &consented)
+Result<void> StepRunner::run(const StepOffer &consented, bool isAttended)
 {
     if (Result<void> current = check(consented); !current)
         return current;
     m_queue.assign(consented.commands.begin(), consented.commands.end());
     m_limit = consented.limit;
+    m_isAttended = isAttended;
     return startNext();
 }
 
@@ -218,14 +236,9 @@ void StepRunner::abandon()
 
 void StepRunner::end(RunStatus status, int exitStatus)
 {
-    static const QRegularExpression AsksForPassword(
-        u"^sudo(-rs)?: .*((password|terminal|authentication) is required|must "
-        u"have a tty)|fe_sendauth: no password supplied|"
-        "Permission denied \\(.*password"_s,
-        QRegularExpression::MultilineOption);
     CommandRun run = *m_rollout.state().openRun();
     // Whatever the exit status: a pipeline hides the failure of its first part.
-    const bool needsPassword = status == RunStatus::Exited && QString(run.output + m_unsaved).contains(AsksForPassword);
+    const bool needsPassword = status == RunStatus::Exited && asksForPassword(run.output + m_unsaved);
     run.status = needsPassword ? RunStatus::NeedsPassword : status;
     run.exitStatus = run.status == RunStatus::Exited ? exitStatus : 0;
     run.output = std::exchange(m_unsaved, {});
@@ -239,7 +252,7 @@ void StepRunner::end(RunStatus status, int exitStatus)
         if (startNext())
             return;
     }
-    if (run.status == RunStatus::NeedsPassword && !m_queue.empty() && !m_rollout.state().isPaused)
+    if (run.status == RunStatus::NeedsPassword && m_isAttended && !m_queue.empty() && !m_rollout.state().isPaused)
         handToTerminal(m_queue);
     m_queue.clear();
     if (isRecorded) {

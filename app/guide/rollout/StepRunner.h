@@ -35,6 +35,11 @@ struct StepOffer
     bool operator==(const StepOffer &) const = default;
 };
 
+/// All commands of a step, with the logins that the cluster file has for their hosts.
+StepOffer wholeOfferOf(const ProcedureStep &step, const ClusterFile &file);
+/// Whether ssh, sudo or psql printed that it needs one.
+bool asksForPassword(const QString &output);
+
 /// Runs the commands of one step over ssh, in order, up to the first that does not succeed. Each is in the journal
 /// before it is sent. It never runs anything of another step, and a consent does not outlive this object.
 class StepRunner final : public QObject
@@ -51,7 +56,8 @@ public:
     /// `isWhole`: also the commands that have succeeded.
     StepOffer offer(bool isWhole = false) const;
     /// `rollout.changed` if offer() is no longer what the person saw. Besides: the errors of the journal.
-    Result<void> run(const StepOffer &consented);
+    /// If a command needs a password, the user's terminal opens with the rest, unless nobody attends.
+    Result<void> run(const StepOffer &consented, bool isAttended = true);
     /// Hands the commands to the user's terminal instead; see openInTerminal(). `rollout.no_terminal`.
     Result<void> runInTerminal(const StepOffer &consented) const;
     /// Stops the running command, and drops those after it.
@@ -75,7 +81,6 @@ Q_SIGNALS:
     void stopped();
 
 private:
-    QString loginOf(const QString &host) const;
     Result<void> check(const StepOffer &consented) const;
     Result<void> startNext();
     void attach(const RemoteCommand &command);
@@ -87,6 +92,7 @@ private:
     std::shared_ptr<const ClusterFile> m_file;
     std::deque<StepOffer::Command> m_queue; ///< consented and not done; the first is running
     Milliseconds m_limit{0};                ///< for each of them
+    bool m_isAttended = true;
     RemoteRun *m_remote = nullptr;
     std::optional<OutputFilter> m_filter;
     QString m_unsaved;

@@ -5,6 +5,8 @@
 #include "base/ShellQuoting.h"
 #include "cluster/Pods.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace rollcall::soak {
@@ -47,17 +49,32 @@ bool canSetAside(const ProcedurePlan &plan, const ProcedureStep &held)
     return held.isSoak && siblingOf(plan, held, u"drain"_s) && siblingOf(plan, held, u"undrain"_s);
 }
 
+std::array<ProcedureStep, 2> asideStepsOf(const ProcedurePlan &plan, const ProcedureStep &held, const ClusterFile &file)
+{
+    if (held.traits.has(PlanTrait::ReplacesPods))
+        return {podStep(u"pause"_s, QT_TRANSLATE_NOOP("Wording", "Pause the rollout"), pausing(plan, file, true)),
+                podStep(u"resume"_s, QT_TRANSLATE_NOOP("Wording", "Resume the rollout"), pausing(plan, file, false))};
+    std::array steps{*siblingOf(plan, held, u"drain"_s), *siblingOf(plan, held, u"undrain"_s)};
+    // Users suffer meanwhile, so what the soak saw of the other nodes counts.
+    for (Gate &gate : steps[0].entry) {
+        if (gate.kind == GateKind::UsersServed)
+            gate.sinceStep = steps[0].id;
+    }
+    return steps;
+}
+
+QString originalOfAside(const QString &step)
+{
+    static const QRegularExpression Inserted(uR"(\Ahold\d+\.(.+\.(?:un)?drain|pause|resume)\z)"_s);
+    return Inserted.match(step).captured(1);
+}
+
 ProcedurePlan withAside(ProcedurePlan plan, const QString &held, const ClusterFile &file)
 {
     const auto place = std::ranges::find(plan.steps, held, &ProcedureStep::id);
     QString &count = plan.request.values[held + u".asides"_s];
     count = QString::number(count.toInt() + 1);
-    std::array steps = place->traits.has(PlanTrait::ReplacesPods)
-                           ? std::array{podStep(u"pause"_s, QT_TRANSLATE_NOOP("Wording", "Pause the rollout"),
-                                                pausing(plan, file, true)),
-                                        podStep(u"resume"_s, QT_TRANSLATE_NOOP("Wording", "Resume the rollout"),
-                                                pausing(plan, file, false))}
-                           : std::array{*siblingOf(plan, *place, u"drain"_s), *siblingOf(plan, *place, u"undrain"_s)};
+    std::array steps = asideStepsOf(plan, *place, file);
     steps[1].entry.push_back({.id = steps[1].id + u".before.confirmed"_s,
                               .question = {QString::fromUtf8(QT_TRANSLATE_NOOP(
                                   "Wording", "Have you fixed the cause? If you cannot, roll back."))}});

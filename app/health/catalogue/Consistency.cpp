@@ -7,6 +7,7 @@
 #include "health/catalogue/PluginTexts.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/Regression.h"
+#include "health/catalogue/StoppedRun.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -502,6 +503,19 @@ public:
          .advice = Regression::advice,
          .more = Regression::figures,
          .past = {QT_TR_NOOP("a configuration change was put on hold")}},
+        {.code = Code::UpgradeStopped,
+         .severity = Severity::Warning,
+         .scope = Scope::Cluster,
+         .rank = Rank::Away,
+         .hold = Hold::None,
+         .shownIn = ShownIn::Itself,
+         .charts = Shown::Requests,
+         .sentence = StoppedRun::sentence,
+         .brief = QT_TR_NOOP("the guide has stopped"),
+         .advice = StoppedRun::advice,
+         .more = StoppedRun::detail,
+         .isAlwaysNews = true,
+         .past = {QT_TR_NOOP("a guided change had stopped")}},
         {.code = Code::ClockSkew,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,

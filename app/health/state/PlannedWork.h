@@ -48,10 +48,13 @@ struct PlannedWork
     QDateTime reconfiguringUntil = {};
     /// The evidence of `upgrade.held`; see Regression. Empty: the procedure is not on hold.
     QJsonObject hold = {};
+    /// The evidence of `upgrade.stopped`; see StoppedRun. Empty: no run waits for a person.
+    QJsonObject stop = {};
 
     bool isEmpty() const
     {
-        return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid() && hold.isEmpty();
+        return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid() && hold.isEmpty() &&
+               stop.isEmpty();
     }
     bool operator==(const PlannedWork &) const = default;
 };

@@ -58,6 +58,8 @@ QJsonObject toJson(const PlannedWork &work)
         json.insert(u"reconfiguringUntil"_s, timeText(work.reconfiguringUntil));
     if (!work.hold.isEmpty())
         json.insert(u"hold"_s, work.hold);
+    if (!work.stop.isEmpty())
+        json.insert(u"stop"_s, work.stop);
     if (work.upgrade)
         json.insert(u"upgrade"_s, QJsonObject{{u"from"_s, work.upgrade->from},
                                               {u"to"_s, work.upgrade->to},
@@ -75,6 +77,7 @@ PlannedWork plannedWorkFrom(const QJsonObject &json)
     work.isRolling = json.value("isRolling"_L1).toBool();
     work.reconfiguringUntil = timeFrom(json.value("reconfiguringUntil"_L1));
     work.hold = json.value("hold"_L1).toObject();
+    work.stop = json.value("stop"_L1).toObject();
     const QJsonObject upgrade = json.value("upgrade"_L1).toObject();
     if (const QDateTime since = timeFrom(upgrade.value("since"_L1)); since.isValid())
         work.upgrade = {upgrade.value("from"_L1).toString(), upgrade.value("to"_L1).toString(), since};

@@ -38,6 +38,10 @@ std::vector<WalkCase> casesOf(const WalkedSite &site, const Walker &thereAndBack
         add({}, DoesNotStart);
         add({}, ServesBadly);
     }
+    for (WalkCase each : std::vector(cases)) {
+        each.hasGoAhead = true;
+        cases.push_back(each);
+    }
     return cases;
 }
 
@@ -50,7 +54,8 @@ TEST_P(Walk, BreaksNoRule)
         const WalkedHosts::Tools tools;
         Walker there(tools, disk, {GetParam()});
         Walker thereAndBack(tools, disk, {GetParam(), u"undo-"_s});
-        for (Walker *walker : {&there, &thereAndBack}) {
+        Walker run(tools, disk, {.site = GetParam(), .hasGoAhead = true});
+        for (Walker *walker : {&there, &thereAndBack, &run}) {
             walker->walk();
             EXPECT_EQ(walker->broken, QStringList());
         }
@@ -59,6 +64,8 @@ TEST_P(Walk, BreaksNoRule)
         for (WalkCase &each : cases)
             each.seed = unsigned(random());
         std::ranges::sort(cases, {}, &WalkCase::seed);
+        if (qEnvironmentVariableIsSet("ROLLCALL_ONLY_RUNS"))
+            std::erase_if(cases, [](const WalkCase &each) { return !each.hasGoAhead; });
         const QString wanted = qEnvironmentVariable("ROLLCALL_WALKS", u"4"_s);
         if (wanted != u"all")
             cases.resize(std::min<std::size_t>(cases.size(), wanted.toUInt()));
@@ -69,7 +76,8 @@ TEST_P(Walk, BreaksNoRule)
             failed += walker.broken.isEmpty() ? 0 : 1;
             EXPECT_TRUE(walker.broken.isEmpty())
                 << "at " << each.step.toStdString() << ", mishap " << int(each.mishap) << ", way " << int(each.way)
-                << "\nrule " << walker.broken.join(u"\nrule "_s).toStdString();
+                << (each.hasGoAhead ? ", with a go-ahead" : "") << "\nrule "
+                << walker.broken.join(u"\nrule "_s).toStdString();
         }
         std::cout << "Walks: " << cases.size() << ", with a broken rule: " << failed << '\n';
     });

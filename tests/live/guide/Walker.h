@@ -6,7 +6,10 @@
 #include "guide/plan/Preparation.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RunProofs.h"
+#include "guide/rollout/Standing.h"
 #include "guide/rollout/StepRunner.h"
+#include "guide/run/GoAhead.h"
+#include "guide/run/RunListing.h"
 #include "guide/soak/Hold.h"
 #include "support/SmallDisk.h"
 #include "unit/guide/RolloutBench.h"
@@ -37,6 +40,7 @@ struct WalkCase
     Mishap mishap = Mishap::None;
     WayOn way = WayOn::TryAgain;
     unsigned seed = 0;
+    bool hasGoAhead = false; ///< Rollcall runs the steps, and the person only does what it leaves to them
 };
 
 /// A person who does what the guide offers, meets one mishap, and notes each rule that is broken.
@@ -169,6 +173,7 @@ private:
     bool follow(const ProcedurePlan &plan)
     {
         m_bench.path = m_bench.folder.filePath(u"%1.journal"_s.arg(++m_journals));
+        m_goAhead.reset();
         m_bench.start(plan, 30s);
         m_runs.clear();
         for (int turn = 0; turn < 40 * std::ssize(plan.steps); ++turn) {
@@ -186,6 +191,13 @@ private:
                     continue;
                 }
             }
+            if (const std::optional<bool> goesOn = m_walk.hasGoAhead ? letRun(step) : std::nullopt) {
+                if (!*goesOn)
+                    return false;
+                if (m_runs.value(step.id) > 3)
+                    break;
+                continue;
+            }
             const bool hasStopped = !runCommands(step) || isStuck();
             if (hasStopped && !plan.isRollback() && m_walk.way != WayOn::TryAgain)
                 return false;
@@ -201,6 +213,76 @@ private:
                      state().current() ? state().current()->id : u"the end"_s,
                      awaited == rollout().gates().end() ? QString() : awaited->result.evidence.english(), m_failure));
         return true;
+    }
+
+    /// One turn of a run. False: the person turns back. Nothing: it is their turn.
+    std::optional<bool> letRun(const ProcedureStep &step)
+    {
+        if (!m_goAhead && !giveGoAhead())
+            return std::nullopt;
+        const std::size_t before = state().runs.size();
+        const bool hadStopped = m_goAhead->stop() && m_goAhead->stop()->lasts();
+        m_goAhead->proceed();
+        if (const std::optional<StepOffer> started = std::exchange(m_started, {})) {
+            if (std::exchange(m_hasFailed, false) || (hadStopped && !started->step.startsWith(u"hold")))
+                fault(5, u"it went on by itself in "_s + started->step);
+            m_hasFailed = !runCommands(*state().current(), started) && m_goAhead;
+            return m_goAhead || m_walk.way == WayOn::TryAgain || state().plan->isRollback();
+        }
+        EXPECT_EQ(state().runs.size(), before);
+        const RunStop *stop = m_goAhead->stop();
+        if (!stop || state().current() == nullptr || state().current()->id != step.id)
+            return true;
+        expectTrue(stop->advice.headline);
+        expectTrueOfUsers();
+        if (stop->isPersonsTurn()) {
+            if (stop->kind != RunStop::Kind::YourTurn)
+                fault(5, u"it asks in %1 what it did not announce: %2"_s.arg(step.id, stop->advice.headline.english()));
+            return std::nullopt;
+        }
+        if (stop->kind == RunStop::Kind::Held && step.id.startsWith(u"hold") && step.name() == u"drain")
+            return true;
+        if (m_walk.mishap == Mishap::None)
+            fault(5, u"it stops for nothing in %1: %2"_s.arg(step.id, stop->advice.headline.english()));
+        if (!state().plan->isRollback() && m_walk.way != WayOn::TryAgain)
+            return false;
+        mend();
+        m_hasFailed = false;
+        if (stop->kind == RunStop::Kind::Held)
+            answer();
+        else if (stop->lasts())
+            m_goAhead->goOn();
+        else // a server that may be migrating does not start, so the person starts it again
+            m_goAhead.reset();
+        return true;
+    }
+
+    bool giveGoAhead()
+    {
+        const Result<RunScope> scope = RunScope::of(*state().plan, state().step, *m_bench.cluster.last, false);
+        if (!scope)
+            return false;
+        m_shown.clear();
+        for (const RunListing::Part &part : RunListing::of(scope.value(), Wording().language()).commands)
+            m_shown += part.lines;
+        m_hasFailed = false;
+        m_goAhead.emplace(rollout(), m_bench.cluster.clock, scope.value(),
+                          GoAhead::Hands{.offer = [this] { return offer(); },
+                                         .run =
+                                             [this](const StepOffer &offer) {
+                                                 m_started = offer;
+                                                 return Result<void>();
+                                             },
+                                         .trouble = [] { return QString(); },
+                                         .check = [](const auto &, const LoginCheck::Done &done) { done({}); }});
+        return true;
+    }
+
+    StepOffer offer()
+    {
+        StepRunner runner(rollout(), m_bench.cluster.clock);
+        runner.observe(*m_bench.cluster.last);
+        return runner.offer();
     }
 
     /// False: this is where the person turns back, to meet the mishap on the way back.
@@ -227,17 +309,21 @@ private:
     }
 
     /// What is offered, unless that has succeeded. False: something went wrong.
-    bool runCommands(const ProcedureStep &step)
+    bool runCommands(ProcedureStep step, const std::optional<StepOffer> &ofRun = {})
     {
-        if (step.commands.empty() || m_runs.value(step.id) < 0 || !state().current() ||
+        if (step.commands.empty() || (!ofRun && m_runs.value(step.id) < 0) || !state().current() ||
             state().current()->id != step.id)
             return true;
-        StepRunner runner(rollout(), m_bench.cluster.clock);
-        runner.observe(*m_bench.cluster.last);
-        const StepOffer offer = runner.offer();
+        const StepOffer offer = ofRun ? *ofRun : this->offer();
         if (offer.commands.empty() && offer.byHand.empty())
             return true;
-        ++m_runs[step.id];
+        for (const StepOffer::Command &each : ofRun ? offer.commands : std::vector<StepOffer::Command>()) {
+            if (!m_shown.contains(u"$ "_s + step.commands[each.index].run))
+                fault(5, u"this was not shown: "_s + each.remote.shell);
+        }
+        if (!m_runs.contains(step.id))
+            begin(step);
+        m_runs[step.id] = std::max(0, m_runs[step.id]) + 1;
         std::vector<std::size_t> indexes;
         for (std::size_t i = 0; i < step.commands.size(); ++i) {
             if (std::ranges::count(offer.commands, i, &StepOffer::Command::index) > 0 ||
@@ -295,6 +381,7 @@ private:
 
     void killGuide()
     {
+        m_goAhead.reset();
         m_bench.rollout.reset();
         m_bench.cluster.sweep(90s);
         m_bench.continueFrom(m_bench.path);
@@ -491,8 +578,23 @@ private:
             fault(4, u"it speaks of other servers: "_s + sentence);
     }
 
+    void expectTrueOfUsers()
+    {
+        const SimulatedCluster &cluster = m_bench.cluster;
+        const bool isServed = cluster.isProxyRunning && std::ranges::any_of(cluster.nodes, [](const Node &node) {
+                                  return node.isInProxy && node.isRunning;
+                              });
+        if (const QString said = usersNow(rollout()).english(); said.contains(isServed ? u"cut off" : u"are served"))
+            fault(4, u"this is not so: "_s + said);
+    }
+
     void expectTrueAccount(const ProcedurePlan &back)
     {
+        const WayBackNow foretold = wayBackOf(rollout());
+        const QString said = foretold.in(Wording().language());
+        if (back.hasDowntime() ? !foretold.cutsOff : foretold.cutsOff)
+            fault(4, u"this is not so of the way back from %1: %2"_s.arg(state().current()->id, said));
+        std::ranges::for_each(foretold.sentences, [this](const GuideText &text) { expectTrue(text); });
         const bool hasMoved = m_bench.cluster.nodes.front().migrations != m_schemaBefore;
         const QString notice = schemaNotice(back).english();
         if (notice.contains(hasMoved ? u"has not moved" : u"has moved"))
@@ -508,6 +610,10 @@ private:
     std::mt19937 m_random;
     WalkedHosts m_hosts;
     RolloutBench m_bench;
+    std::optional<GoAhead> m_goAhead;
+    std::optional<StepOffer> m_started; ///< by it
+    QStringList m_shown;                ///< before it was given
+    bool m_hasFailed = false;           ///< a command of it, since the person's last word
     const ProcedureKind &m_kind;
     QString m_to;
     QStringList m_names;

@@ -52,6 +52,26 @@ class Guide:
                 self.type('yes')
 
 
+def receive_alerts(site):
+    """Returns the list to which they are added."""
+    alerts = []
+
+    class Receiver(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            alerts.append(json.loads(self.rfile.read(int(self.headers['Content-Length']))))
+            self.send_response_only(204)
+            self.end_headers()
+
+    server = site.enter_context(http.server.HTTPServer(('127.0.0.1', 0), Receiver))
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    site.callback(server.shutdown)
+    url = site.desktop.home / 'hook.url'
+    url.touch(0o600)
+    url.write_text(f'http://127.0.0.1:{server.server_port}/')
+    site.configure(notify=[{'kind': 'webhook', 'url': {'file': str(url)}}])
+    return alerts
+
+
 class Scenes:
     desktop = None
 
@@ -82,21 +102,7 @@ class Scenes:
 
     def test_a_held_node_is_drained_and_its_alert_is_ended(self):
         self.open(None)  # the built-in proxy, whose users upload
-        alerts = []
-
-        class Receiver(http.server.BaseHTTPRequestHandler):
-            def do_POST(self):
-                alerts.append(json.loads(self.rfile.read(int(self.headers['Content-Length']))))
-                self.send_response_only(204)
-                self.end_headers()
-
-        server = self.enterContext(http.server.HTTPServer(('127.0.0.1', 0), Receiver))
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        self.addCleanup(server.shutdown)
-        url = self.desktop.home / 'hook.url'
-        url.touch(0o600)
-        url.write_text(f'http://127.0.0.1:{server.server_port}/')
-        self.site.configure(notify=[{'kind': 'webhook', 'url': {'file': str(url)}}])
+        alerts = receive_alerts(self.site)
         self.site.tell('fault new-version-breaks-uploads')
         guide = Guide(self.site, 'upgrade', '--to', NEW, '--soak', '10s', '--journal', self.journal)
         guide.walk('On hold. Uploads fail on node1')

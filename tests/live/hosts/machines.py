@@ -33,6 +33,16 @@ def release(version):
         printf '#!/bin/sh\\necho Version: {version}\\n' >bin/mattermost; chmod +x bin/mattermost; cd ..'''
 
 
+def allow_systemd(site):
+    """Makes a control group for the next host that boots with it. The host must be off before the site closes."""
+    own = shell('findmnt -fnt cgroup2 -o TARGET') + shell('sed -n s/^0:://p /proc/self/cgroup')
+    group = Path(tempfile.mkdtemp(prefix='rollcall-', dir=own))
+    group.chmod(0o755)
+    site.callback(lambda: [os.rmdir(folder) for folder, _, _ in os.walk(group, topdown=False)])
+    (site.shared / 'cgroup').write_text(str(group))
+    shutil.copy(HERE / 'boot-systemd', site.shared)
+
+
 class Host:
     def __init__(self, shared, name, number, *init):
         self.init = init
@@ -78,7 +88,7 @@ class Host:
 class Site(contextlib.ExitStack):
     """A production cluster. `hosts` has its nodes, `proxy` and `database`; `file` is its cluster file."""
 
-    def open(self, desktop, count, **settings):
+    def open(self, desktop, count, has_systemd=False, **settings):
         self.desktop = desktop
         self.shared = Path(self.enter_context(tempfile.TemporaryDirectory()))
         # An overlay cannot write to every kind of file system.
@@ -100,7 +110,10 @@ class Site(contextlib.ExitStack):
         self.nodes = [node['name'] for node in cluster['nodes']]
         self.hosts = {}
         for number, name in enumerate([*self.nodes, 'proxy', 'database'], 1):
-            self.hosts[name] = Host(self.shared, name, number)
+            is_real = has_systemd and name in self.nodes
+            if is_real:
+                allow_systemd(self)
+            self.hosts[name] = Host(self.shared, name, number, *['/srv/boot-systemd'] * is_real)
             self.callback(self.hosts[name].power_off)
         servers = ''
         for node in cluster['nodes']:

@@ -8,9 +8,8 @@ import shutil
 import signal
 
 from live.hosts.guided import Guide
-from live.hosts.machines import Host, Site
+from live.hosts.machines import Host, Site, allow_systemd
 from live.hosts.proxies import User, start_haproxy, start_nginx
-from live.hosts.systemd import allow_systemd
 from support.desktop import wait_for
 
 SERVER = """#!/usr/bin/python3 -S

@@ -70,14 +70,17 @@ class User(threading.Thread):
         while not self.stopped.wait(0.03):
             connection = http.client.HTTPConnection('127.0.0.1', PORT, timeout=30)
             try:
-                connection.request('GET', '/api/v4/users/me', headers={
-                    'Authorization': f'Bearer {self.token}', 'Cookie': 'NODE=node1' * (len(self.results) % 2)})
+                self.ask(connection)
                 self.results.append(connection.getresponse().status)
             except (OSError, http.client.HTTPException) as error:
                 self.results.append(error)
             connection.close()
 
+    def ask(self, connection):
+        connection.request('GET', '/api/v4/users/me', headers={
+            'Authorization': f'Bearer {self.token}', 'Cookie': 'NODE=node1' * (len(self.results) % 2)})
+
     def failures(self):
         self.stopped.set()
         self.join()
-        return [result for result in self.results if result != 200]
+        return [result for result in self.results if result not in (200, 201)]

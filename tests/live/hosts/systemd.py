@@ -2,13 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults of a unit under the real systemd and journald. The advised commands are run, and have to mend them."""
 import json
-import os
 import shlex
-import shutil
-import tempfile
-from pathlib import Path
 
-from live.hosts.machines import HERE, Host, Site, shell
+from live.hosts.machines import Host, Site, allow_systemd
 from support.desktop import wait_for
 
 SERVER = """#!/usr/bin/python3 -S
@@ -66,16 +62,6 @@ TimeoutSec=600
 [Install]
 WantedBy=multi-user.target
 """
-
-
-def allow_systemd(site):
-    """Makes a control group for the next host that boots with it. The host must be off before the site closes."""
-    own = shell('findmnt -fnt cgroup2 -o TARGET') + shell('sed -n s/^0:://p /proc/self/cgroup')
-    group = Path(tempfile.mkdtemp(prefix='rollcall-', dir=own))
-    group.chmod(0o755)
-    site.callback(lambda: [os.rmdir(folder) for folder, _, _ in os.walk(group, topdown=False)])
-    (site.shared / 'cgroup').write_text(str(group))
-    shutil.copy(HERE / 'boot-systemd', site.shared)
 
 
 class Scenes:

@@ -183,7 +183,7 @@ TEST_P(RealJournals, ARealJournalOpensWithOtherCommandsWhereverItWasCut)
         EXPECT_TRUE(state.times == before.times);
         EXPECT_FALSE(QJsonDocument(state.plan->toJson()).toJson().contains("nginx -t"));
         if (!state.isOver()) {
-            EXPECT_EQ(guide_sections::step(*rollout.value(), state.step, clock.now()).at(1).id, u"changed");
+            EXPECT_EQ(guide_sections::step(*rollout.value(), clock.now()).at(1).id, u"changed");
         }
     }
 }

@@ -39,7 +39,7 @@ TEST_F(PlanOutlines, OpenWithThreeAnswers)
     EXPECT_THAT(
         page(prepared()),
         testing::ContainsRegex(
-            "^Upgrade[^\n]*\nUsers may be cut off while[^\n]*\n *Some requests can fail[^\n]*\nIt takes about 30 "
+            "^Upgrade[^\n]*\nUsers may be cut off while[^\n]*\n *Some requests can fail[^\n]*\nIt takes at least 6 "
             "min.\n[^\n]*\nIt can be rolled back, but a"));
     EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s)), HasSubstr("11.7.13\nThere will be downtime"));
     EXPECT_THAT(page(prepared(u"restart"_s)), HasSubstr("nothing to undo"));

@@ -50,20 +50,22 @@ TEST_F(TriedPlans, MeasurementsReplaceTheGuesses)
 {
     const std::string text = page();
     for (const char *part : {"For about 40 s, users cannot read or write channels.", "about 1 s, users cannot write to",
-                             "It takes about 35 min", "deletes the thread memberships", "were not tried"})
+                             "It takes at least 12 min", "deletes the thread memberships", "were not tried"})
         EXPECT_THAT(text, HasSubstr(part));
-    EXPECT_THAT(text, Not(HasSubstr("are guesses")));
+    EXPECT_THAT(text, Not(HasSubstr("A trial measures")));
     EXPECT_EQ(toJson(made.plan).value(u"blocked")[0][u"seconds"], 40);
     procedure = u"upgrade-with-downtime"_s;
     trial.reversible = false;
     EXPECT_THAT(page(),
-                testing::ContainsRegex("cut off for about 15 min.*Restoring it took 21 min.*thread memberships"));
+                testing::ContainsRegex(
+                    "cut off.*Migrations took 6 min on the copy.*Restoring it took 21 min.*thread memberships"));
 }
 
 TEST_F(TriedPlans, AnswerForAReleaseBeyondTheData)
 {
     trial.release = u"12.2.0"_s;
-    EXPECT_THAT(page(u"12.1.0"_s, trial.release), testing::ContainsRegex("about 40 s.*about 35 min.*changes to data"));
+    EXPECT_THAT(page(u"12.1.0"_s, trial.release),
+                testing::ContainsRegex("about 40 s.*at least 12 min.*changes to data"));
 }
 
 TEST_F(TriedPlans, NeedTheSameReleaseAndSchema)
@@ -75,7 +77,7 @@ TEST_F(TriedPlans, NeedTheSameReleaseAndSchema)
                                     {u"3"_s, {1, 3}, u"newest"_s},
                                     {u"3"_s}}) {
         schema = other;
-        EXPECT_THAT(page(), testing::ContainsRegex("not used.*schema.*are guesses"));
+        EXPECT_THAT(page(), testing::ContainsRegex("not used.*schema.*A trial measures"));
         EXPECT_FALSE(made.plan.trial);
     }
 }

@@ -94,7 +94,7 @@ TEST_F(GuideDraftTest, ProposesTheNewestExtendedReleaseAndPlansIt)
     EXPECT_EQ(draft.steps()->to, draft.plan()->path.front().toString());
     EXPECT_EQ(draft.steps()->nodes.size(), 3);
     EXPECT_TRUE(headings().contains(u"tasks"_s)) << headings().join(u' ').toStdString();
-    EXPECT_THAT(section(u"outlook"_s).rows, testing::SizeIs(3));
+    EXPECT_THAT(guide_sections::answers(draft).rows, testing::SizeIs(3));
     EXPECT_TRUE(headings().contains(u"unknown"_s));
 }
 
@@ -133,7 +133,7 @@ TEST_F(GuideDraftTest, ACheckThatBlocksComesBeforeTheWarnings)
     draft.setState(key, cluster.state());
     ASSERT_TRUE(waitFor([this] { return draft.decision() == Plan::Decision::Refuse; }));
     ASSERT_NE(draft.plan()->decision, Plan::Decision::Refuse) << "the path itself is fine";
-    const GuideSection first = guide_sections::plan(draft).at(1);
+    const GuideSection first = guide_sections::plan(draft).at(0);
     EXPECT_EQ(first.id, u"blockers"_s);
     EXPECT_THAT(first.rows.front().text.toStdString(), testing::HasSubstr("app2"));
     EXPECT_THAT(draft.markdown().toStdString(), testing::ContainsRegex("Refused[^#]*## What blocks it[^#]*app2"));
@@ -214,13 +214,10 @@ TEST_F(GuideDraftTest, EveryConditionHasAWholeQuestionAndAReason)
         EXPECT_FALSE(row.details.value(0).isEmpty()) << row.text.toStdString();
 }
 
-TEST_F(GuideDraftTest, TasksAreTickedAndCounted)
+TEST_F(GuideDraftTest, TasksAreTicked)
 {
-    const int open = draft.openTasks();
-    ASSERT_GT(open, 0);
-    ASSERT_EQ(std::ranges::count(section(u"tasks"_s).rows, std::optional(false), &GuideRow::tick), open);
+    ASSERT_EQ(section(u"tasks"_s).rows.at(0).tick, false);
     draft.setDone(section(u"tasks"_s).rows.front().id, true);
-    EXPECT_EQ(draft.openTasks(), open - 1);
     EXPECT_EQ(section(u"tasks"_s).rows.front().tick, true);
 }
 
@@ -229,7 +226,9 @@ TEST_F(GuideDraftTest, NoNoteStandsTwice)
     for (const QString &to : {u"11.7.13"_s, u"12.0.0"_s}) {
         draft.setVersion(to);
         QString page;
-        for (const GuideSection &each : guide_sections::plan(draft)) {
+        std::vector<GuideSection> sections = guide_sections::plan(draft);
+        sections.push_back(guide_sections::answers(draft));
+        for (const GuideSection &each : sections) {
             for (const GuideRow &row : each.rows)
                 page += row.text + row.details.join(u' ');
         }

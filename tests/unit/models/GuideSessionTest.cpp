@@ -34,7 +34,7 @@ bool hasAction(GuidedCluster &cluster, const QString &action)
 
 std::vector<GuideSection> shown(GuidedCluster &cluster)
 {
-    return guide_sections::step(cluster.session().rollout(), cluster.session().state().step, cluster.clock().now());
+    return guide_sections::step(cluster.session().rollout(), cluster.clock().now());
 }
 
 TEST(GuideSessionTest, TellsTheWatchAndOtherProcessesWhatIsPlanned)
@@ -75,10 +75,9 @@ TEST(GuideSessionTest, SaysOnceWhoConfirmed)
     GuidedCluster cluster;
     cluster.start();
     cluster.sweep();
-    const std::size_t step = cluster.session().state().step;
     cluster.answer();
-    const QStringList lines =
-        texts(guide_sections::step(cluster.session().rollout(), step, cluster.clock().now())).filter(u"confirmed it"_s);
+    ASSERT_TRUE(cluster.session().rollout().confirm(QString(cluster.session().rollout().question()->gate.id)));
+    const QStringList lines = texts(shown(cluster)).filter(u"confirmed it"_s);
     ASSERT_THAT(lines, Not(IsEmpty()));
     EXPECT_TRUE(lines.first().startsWith(u"Not proven · "));
 }
@@ -193,7 +192,7 @@ TEST(GuideSessionTest, AStepShowsItsCommandsOnceItMayBegin)
                                        [](const GuideSection &section) { return section.id == u"commands"; });
     ASSERT_NE(commands, sections.end());
     EXPECT_EQ(commands->rows.front().commands, cluster.session().state().current()->commands);
-    EXPECT_FALSE(texts(sections).filter(u"Not yet"_s).isEmpty());
+    EXPECT_FALSE(texts(sections).filter(u"Waiting for"_s).isEmpty());
 }
 
 TEST(GuideSessionTest, ThePrimaryAnswerIsNoIfWhatIsSeenSpeaksAgainstYes)

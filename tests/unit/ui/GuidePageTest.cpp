@@ -7,7 +7,6 @@
 #include "ui/guide/RepeatGuard.h"
 #include "ui/models/TileContent.h"
 #include "ui/parts/ButtonRole.h"
-#include "ui/parts/Stepper.h"
 #include "ui/widgets/NoticeBar.h"
 
 #include <QCheckBox>
@@ -70,7 +69,7 @@ TEST_F(GuidePageTest, AProductionClustersNameIsTypedBeforeTheStart)
     ASSERT_NE(cluster.guide->of(cluster.key), nullptr);
     EXPECT_TRUE(shows(u"Step 1 of "_s));
     EXPECT_EQ(window().focusWidget(), find<QPushButton>(u"guidePrimary"_s));
-    EXPECT_TRUE(find<Stepper>(u"guideSteps"_s)->isVisibleTo(&window()));
+    EXPECT_TRUE(shows(u"If you roll back now"_s));
     EXPECT_TRUE(prompts.errors.empty());
 }
 
@@ -136,6 +135,7 @@ TEST_F(GuidePageTest, QuestionsAreConfirmedAndOutputIsChecked)
     find<QPlainTextEdit>(u"field:"_s + backup)->setPlainText(listingOfDump(cluster.clock().utc()));
     click(u"prove:"_s + backup);
     EXPECT_EQ(gate(GateKind::Proved), QString());
+    click(u"fold:met"_s);
     EXPECT_TRUE(shows(u"Proven"_s));
 }
 
@@ -208,7 +208,7 @@ TEST_F(GuidePageTest, PausesResumesAndAborts)
     EXPECT_FALSE(cluster.session().state().isPaused);
     ASSERT_TRUE(cluster.runTo(u"app1.start-again"_s));
     settle();
-    click(u"guideAbort"_s);
+    click(u"abort:"_s);
     EXPECT_EQ(cluster.session().state().phase, RolloutPhase::Aborted);
     EXPECT_TRUE(shows(u"Still to be undone, in this order"_s));
     EXPECT_TRUE(shows(u"Start Mattermost on app1 again."_s));
@@ -383,10 +383,12 @@ TEST_F(GuidePageTest, RollingBackLeadsOnceAHeldNodeIsDrained)
 {
     ASSERT_TRUE(cluster.holdAndDrain());
     open();
-    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Roll Back…"_s);
+    EXPECT_EQ(buttonRoleOf(find<QPushButton>(u"guideRollBack"_s)), ButtonRole::Primary);
     EXPECT_FALSE(summary().contains(u"Do not run"));
-    EXPECT_NE(find<QAbstractButton>(u"fixed:"_s + gate(GateKind::Confirmed)), nullptr);
-    click(u"guidePrimary"_s);
+    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"The cause is fixed"_s);
+    EXPECT_EQ(buttonRoleOf(find<QPushButton>(u"guidePrimary"_s)), ButtonRole::Plain);
+    click(u"guideRollBack"_s);
+    EXPECT_TRUE(prompts.confirmations.back().destroys) << "so that Cancel is the default";
     EXPECT_EQ(cluster.session().state().plan->procedure, u"rollback"_s);
 }
 
@@ -493,23 +495,16 @@ TEST_F(GuidePageTest, TheComparisonLeadsToARepair)
     EXPECT_EQ(summary(), u"Choose the node."_s) << "of two nodes, either may be the odd one";
 }
 
-TEST_F(GuidePageTest, TheStepperShowsAnotherStepWithoutOfferingIt)
+TEST_F(GuidePageTest, LaterStepsCanBeReadWithoutBeingOffered)
 {
     cluster.start(u"restart"_s);
     ASSERT_TRUE(cluster.runTo(u"app1.stop"_s));
     open();
-    auto *steps = find<Stepper>(u"guideSteps"_s);
-    const QModelIndex current = steps->currentIndex();
-    const auto tone = [&current](int column) {
-        return static_cast<Tone>(current.siblingAtColumn(column).data(Stepper::ToneRole).toInt());
-    };
-    EXPECT_EQ((std::vector{tone(0), tone(1), tone(2)}), (std::vector{Tone::Ok, Tone::Accent, Tone::Neutral}));
-    QTest::keyClick(steps, Qt::Key_Down);
-    settle();
+    EXPECT_FALSE(shows(u"Stop Mattermost on app2"_s));
+    const QString primary = find<QPushButton>(u"guidePrimary"_s)->text();
+    click(u"fold:steps"_s);
     EXPECT_TRUE(shows(u"Stop Mattermost on app2"_s));
-    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Back to the current step"_s);
-    click(u"guidePrimary"_s);
-    EXPECT_EQ(steps->currentIndex(), current);
+    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), primary);
 }
 
 TEST_F(GuidePageTest, FitsIntoANarrowWindow)
@@ -520,9 +515,8 @@ TEST_F(GuidePageTest, FitsIntoANarrowWindow)
     window().resize(640, 560);
     settle();
     EXPECT_EQ(window().width(), 640);
-    const auto *steps = find<Stepper>(u"guideSteps"_s);
     const auto *sheet = find<GuideSheetView>(u"guideSheet"_s);
-    EXPECT_GE(sheet->y(), steps->y() + steps->height()) << "above each other";
+    EXPECT_EQ(sheet->sections().front().id, u"why"_s) << "the step comes before the stages";
     EXPECT_GT(sheet->height(), 150);
 }
 

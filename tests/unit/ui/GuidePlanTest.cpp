@@ -2,28 +2,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "GuidePageFixture.h"
 #include "support/SampleTrial.h"
-#include "ui/guide/GuideSheetView.h"
 #include "ui/guide/TrialDialog.h"
 
 #include <QComboBox>
-#include <QScrollBar>
 
 namespace rollcall::test {
 namespace {
 
 using namespace Qt::StringLiterals;
 
-TEST_F(GuidePageTest, APlanNeedsNoScrollingUntilItIsUnfolded)
+TEST_F(GuidePageTest, WhatAPlanAsksOfTheUserNeedsNoScrolling)
 {
-    const auto *sheet = open().findChild<GuideSheetView *>(u"guideSheet"_s);
+    open();
     ASSERT_EQ(window().size(), QSize(1280, 800));
     for (const auto &[trial, text] : {std::pair(std::optional(sampleTrial()), u"About 40 s"_s),
                                       {sampleTrial(true), u"does not exist"_s},
-                                      {std::nullopt, u"are guesses"_s}}) {
+                                      {std::nullopt, u"What will happen"_s}}) {
         ASSERT_TRUE(cluster.guide->keepTrial(cluster.guide->trialPath(cluster.key), trial));
         settle();
         EXPECT_TRUE(shows(text)) << qPrintable(text);
-        EXPECT_EQ(sheet->verticalScrollBar()->maximum(), 0) << qPrintable(text);
+        for (const QString &name :
+             {u"section:outlook"_s, u"section:blockers"_s, u"section:trial"_s, u"section:tasks"_s}) {
+            if (const auto *part = find<QWidget>(name); part && part->isVisible())
+                EXPECT_EQ(part->visibleRegion().boundingRect().height(), part->height()) << qPrintable(text + name);
+        }
     }
     EXPECT_FALSE(shows(u"then vacuum"_s));
     click(u"fold:rest"_s);
@@ -57,7 +59,7 @@ TEST_F(GuidePageTest, YesBringsATaskUpAndKeepsTheFocus)
 TEST_F(GuidePageTest, ATrialReachesItsOwnClusterAndLastsUntilItIsForgotten)
 {
     GuidePage &page = open();
-    click(u"try:trial"_s);
+    click(u"guideTry"_s);
     const ClusterKey other = cluster.clusters.add(ClusterFixture(u"staging"_s, 2, cluster.clock()));
     page.showCluster(other);
     settle();
@@ -76,6 +78,7 @@ TEST_F(GuidePageTest, ATrialReachesItsOwnClusterAndLastsUntilItIsForgotten)
     click(u"forget:trial"_s);
     EXPECT_FALSE(QFile::exists(kept));
     EXPECT_TRUE(find<QPushButton>(u"guideStart"_s)->isEnabled());
+    click(u"fold:rest"_s);
     click(u"result:trial"_s);
     EXPECT_EQ(cluster.guide->trial(cluster.key), sampleTrial(true));
 }

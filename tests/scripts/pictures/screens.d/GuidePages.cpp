@@ -8,6 +8,7 @@
 #include "ui/Prompts.h"
 
 #include <QAbstractButton>
+#include <QAction>
 #include <QComboBox>
 #include <QPushButton>
 
@@ -47,7 +48,10 @@ public:
     }
     void press(const QString &name)
     {
-        window->findChild<QAbstractButton *>(name)->click();
+        if (auto *entry = window->findChild<QAction *>(name))
+            entry->trigger();
+        else
+            window->findChild<QAbstractButton *>(name)->click();
         settle();
     }
     Stage &stage() { return *m_stage; }
@@ -118,7 +122,7 @@ void progress(const MakeStage &make)
     guide.cluster.runTo(u"app2.drain"_s);
     guide.cluster.sweep();
     guide.take(u"guide-drain"_s);
-    guide.press(u"guideAbort"_s);
+    guide.press(u"abort:"_s);
     guide.stage().takeDialog(u"guide-abort"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
     guide.window->showPage(u"board"_s);
@@ -179,7 +183,7 @@ void troubles(const MakeStage &make)
     for (int i = 0; i < 30; ++i)
         guide.cluster.sweep();
     guide.take(u"guide-stalled"_s);
-    guide.press(u"guideAbort"_s);
+    guide.press(u"abort:"_s);
     guide.stage().takeDialog(u"guide-abort-started"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
 }
@@ -199,7 +203,7 @@ void holds(const MakeStage &make)
     drained.cluster.holdAndDrain();
     drained.show();
     drained.take(u"guide-held-drained"_s);
-    drained.press(u"guidePrimary"_s);
+    drained.press(u"guideRollBack"_s);
     drained.stage().takeDialog(u"guide-rollback"_s);
     delete drained.window->findChild<QDialog *>(u"confirmation"_s);
     drained.cluster.sweep();
@@ -210,6 +214,23 @@ void holds(const MakeStage &make)
     drained.cluster.sweep();
     drained.show();
     drained.take(u"guide-held-checking"_s);
+}
+
+void runs(const MakeStage &make)
+{
+    GuideStage guide(make, 3);
+    guide.cluster.isBuiltIn = true;
+    guide.show();
+    guide.press(u"guideRun"_s);
+    guide.stage().takeDialog(u"guide-go-ahead"_s);
+    delete guide.window->findChild<QDialog *>(u"confirmation"_s);
+    guide.cluster.start();
+    guide.cluster.giveGoAhead();
+    guide.cluster.letRun(u"app2.start"_s);
+    guide.take(u"guide-run"_s);
+    guide.cluster.done.insert(u"app2.start"_s);
+    guide.cluster.letRun();
+    guide.take(u"guide-stopped"_s);
 }
 
 void passwords(const MakeStage &make)
@@ -266,6 +287,7 @@ void guidePages(const MakeStage &make)
     troubles(make);
     progress(make);
     holds(make);
+    runs(make);
     passwords(make);
     corners(make);
 }

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/run/RunScope.h"
+
+namespace rollcall {
+
+/// A scope in words, for the terminal and the window alike.
+struct RunListing
+{
+    struct Part
+    {
+        QString heading;
+        QStringList lines; ///< commands begin with `$ `
+    };
+    QString lead;
+    QStringList questions;
+    std::vector<Part> remarks; ///< what goes unchecked, and where the person is needed
+    std::vector<Part> commands;
+
+    static RunListing of(const RunScope &scope, const Wording::Language &language);
+};
+
+} // namespace rollcall

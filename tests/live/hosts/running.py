@@ -1,0 +1,157 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One go-ahead for a whole procedure, with real sshd, sudo, systemd, nginx and PostgreSQL."""
+import json
+import re
+import shutil
+import signal
+import time
+
+from live.hosts.guided import Guide, receive_alerts
+from live.hosts.machines import NEW, OLD, Site
+from live.hosts.proxies import User, start_nginx
+from support.desktop import wait_for
+
+# systemd is real, and its unit has the built-in cluster start and stop the node.
+UNIT = """[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/srv/bin/systemctl start --no-block mattermost
+ExecStop=/srv/bin/systemctl stop mattermost
+"""
+QUESTION = r'Type chat to .*run these commands'
+
+
+class Uploader(User):
+    def ask(self, connection):
+        time.sleep(0.2)
+        connection.request('POST', '/api/v4/files', headers={
+            'Authorization': f'Bearer {self.token}', 'Content-Type': 'multipart/form-data; boundary=b'},
+            body='--b\r\nContent-Disposition: form-data; name="files"; filename="a"\r\n\r\ntext\r\n--b--\r\n')
+
+
+class Scenes:
+    desktop = None
+
+    def open(self, count, has_systemd=False, user=User, **settings):
+        for folder in ('.local', '.config'):
+            shutil.rmtree(self.desktop.home / folder, ignore_errors=True)
+        self.site = site = self.enterContext(Site())
+        # The proxy's host has another network than its nginx, so a look from there finds no node.
+        site.open(self.desktop, count, has_systemd, rules={'severity': {'proxy.misconfigured': 'info'}}, **settings)
+        (site.shared / 'unit').write_text(UNIT)
+        for host in (site.hosts[name] for name in site.nodes if has_systemd):
+            wait_for(lambda: host.run('systemctl show ssh -p SubState --value || true') == 'running', 'sshd')
+            host.run('cp /srv/unit /lib/systemd/system/mattermost.service; systemctl start mattermost')
+        site.publish_release()
+        site.start_database()
+        start_nginx(site)
+        self.user = user(site)
+        self.alerts = receive_alerts(site)
+        self.journal = self.desktop.home / '.local/share/rollcall/guide/run.journal'
+        self.journal.parent.mkdir(0o700, parents=True, exist_ok=True)
+
+    def run_it(self, *words, name='chat'):
+        guide = Guide(self.site, *words, '--run')
+        guide.see(QUESTION)
+        guide.shown = guide.text
+        guide.type(name)
+        return guide
+
+    def end(self, guide):
+        wait_for(lambda: guide.process.poll() is not None, 'the end of the guide', 400)
+        return guide.process.returncode
+
+    def events(self, kind, step=None):
+        entries = [json.loads(line) for line in self.journal.read_bytes().split(b'\n')[:-1]]
+        return [each for each in entries if each['event'] == kind and step in (None, each.get('step'))]
+
+    def versions(self):
+        report = json.loads(self.desktop.output(self.desktop.program, 'check', self.site.file, '--json'))
+        return {node['version'] for node in report['nodes']}
+
+    def test_three_nodes_take_one_answer_and_lose_no_request(self):
+        self.open(3, has_systemd=True)
+        guide = self.run_it('upgrade', '--to', NEW, '--soak', '1s', '--journal', self.journal)
+        guide.process.stdin.close()
+        self.assertEqual(self.end(guide), 0, guide.text[-3000:])
+        self.assertEqual(self.user.failures(), [])
+        self.assertEqual(self.versions(), {NEW})
+        self.assertEqual(self.alerts, [])
+        self.assertIn('Stopped mattermost', self.site.hosts['node3'].run('journalctl -u mattermost'))
+
+        steps = {step['id']: step for step in self.events('started')[0]['plan']['steps']}
+        runs = {event['run']['id']: event['run'] for event in self.events('run')}.values()
+        self.assertEqual(len(runs), sum(len(step.get('commands', [])) for step in steps.values()))
+        for run in runs:
+            self.assertIn(f"$ {steps[run['step']]['commands'][run['command']]['run']}\n", guide.shown)
+        progress = guide.text[len(guide.shown):].partition('complete\n')[0].splitlines()
+        self.assertEqual(len(progress), len(steps) + 3, progress)
+        print(f'{len(runs)} commands, {len(self.user.results)} requests', end=' ', flush=True)
+
+        plan = self.desktop.output(self.desktop.program, 'guide', self.site.file, 'restart')
+        self.assertRegex(plan, r'It takes about \d+ min.\n +That is what its steps last took here')
+
+    def test_a_version_that_fails_only_for_users_is_taken_out_with_nobody_there(self):
+        self.open(3, user=Uploader, interval='15s')  # the default
+        self.site.tell('fault new-version-breaks-uploads')
+        guide = self.run_it('upgrade', '--to', NEW, '--journal', self.journal)
+        guide.process.stdin.close()
+        wait_for(lambda: 500 in self.user.results or guide.process.poll(), 'a failed upload', 400)
+        failing = time.monotonic()
+        proxy = self.site.hosts['proxy']
+        wait_for(lambda: proxy.run('grep -c " down;" /etc/nginx/sites-available/mattermost || true') == '1' and
+                 len(self.events('run', 'hold1.node1.drain')) >= 4, 'the drain', 200)
+        print(f'out after {time.monotonic() - failing:.0f} s', end=' ', flush=True)
+        self.assertEqual(self.end(guide), 2)
+        self.assertRegex(guide.text, r'(?s)The run has stopped. \w+ fail on node1.*Users are served by node2 and')
+        self.assertEqual([each['problem']['code'] for each in self.alerts if each['event'] == 'opened'],
+                         ['upgrade.held'])
+
+        failed = self.user.results.count(500)
+        back = self.run_it(*re.search(r'to roll back: rollcall guide \S+ (.*)', guide.text)[1].split())
+        back.see(r'\] Check the whole cluster|This step needs you')
+        self.assertEqual(self.versions(), {OLD})
+        self.assertEqual(self.user.failures(), [500] * failed)
+
+    def test_a_sudo_that_needs_a_password_is_found_first(self):
+        self.open(2)
+        refused = self.run_it('restart', '--confirm-manual', '--journal', self.journal, name='yes')
+        self.assertEqual(self.end(refused), 2)
+        self.assertFalse(self.journal.exists())
+
+        self.site.hosts['node2'].run('sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers')
+        guide = self.run_it('restart', '--soak', '1s', '--journal', self.journal)
+        guide.see('sudo on node2 needs a password')
+        wait_for(lambda: self.alerts, 'the alert')
+        self.assertEqual(self.events('run'), [])
+        self.site.hosts['node2'].run('sed -i s/PASSWD:/NOPASSWD:/ /etc/sudoers')
+        guide.type('run')
+        self.assertEqual(self.end(guide), 0, guide.text[-3000:])
+        self.assertEqual([(each['event'], each['problem']['code']) for each in self.alerts],
+                         [('opened', 'upgrade.stopped'), ('resolved', 'upgrade.stopped')])
+
+    def test_an_interruption_begins_no_step_and_a_failure_is_not_retried(self):
+        self.open(2)
+        node = self.site.hosts['node1']
+        node.hold()
+        guide = self.run_it('restart', '--soak', '1s', '--journal', self.journal)
+        wait_for(node.is_busy, 'the stop')
+        guide.process.send_signal(signal.SIGINT)
+        self.assertEqual(self.end(guide), 3)
+        resume = guide.see(r'to go on: rollcall guide \S+ (.*)')[1].split()
+        node.let_go()
+        wait_for(lambda: not node.is_busy(), 'the end of the stop')
+        self.assertEqual(node.jobs(), ['stop mattermost'])
+
+        node.hold('echo Job for mattermost.service failed. >&2; exit 1')
+        guide = self.run_it(*resume)
+        guide.see(r'(?s)has stopped. Failed on .*\| Job for mattermost.service failed.\n +Users are served by node2.*'
+                  'Done: Stop Mattermost on node1.*Type rollback.*type run to try again')
+        wait_for(lambda: self.alerts, 'the alert')
+        self.assertIn('has stopped: a step failed on node1', self.alerts[0]['problem']['headline'])
+        self.assertEqual(len(node.jobs()), 2)
+        node.let_go()
+        guide.type('run')
+        self.assertEqual(self.end(guide), 0, guide.text[-3000:])
+        self.assertEqual(self.user.failures(), [])

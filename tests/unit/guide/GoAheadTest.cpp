@@ -1,0 +1,300 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/run/GoAhead.h"
+
+#include "RolloutBench.h"
+#include "guide/rollout/PastProcedures.h"
+#include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/RunProofs.h"
+#include "guide/rollout/Standing.h"
+#include "guide/run/RunListing.h"
+
+#include <QUuid>
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using testing::Contains;
+using testing::IsEmpty;
+
+class GoAheadTest : public testing::Test
+{
+protected:
+    using Stop = RunStop::Kind;
+
+    explicit GoAheadTest(int nodes = 3)
+        : bench(nodes, [](ClusterFile &file) {
+              for (Node &node : file.nodes)
+                  node.ssh = node.name;
+              file.ssh.proxy = file.ssh.database = u"edge"_s;
+          })
+    {}
+
+    const RolloutState &state() const { return bench.rollout->state(); }
+    QString step() const { return state().current() ? state().current()->id : QString(); }
+    std::optional<Stop> stop() const { return run->stop() ? std::optional(run->stop()->kind) : std::nullopt; }
+
+    void start(const QString &procedure = u"upgrade"_s)
+    {
+        for (int i = 0; i < 3; ++i)
+            bench.cluster.sweep();
+        bench.start(bench.plan(procedure), 30s);
+        scope = RunScope::of(*state().plan, 0, *bench.cluster.last, false).value();
+        run.emplace(*bench.rollout, bench.cluster.clock, scope,
+                    GoAhead::Hands{.offer = [this] { return offer(); },
+                                   .run = [this](const StepOffer &offer) { return execute(offer); },
+                                   .trouble = [] { return QString(); },
+                                   .check = [this](const auto &, const LoginCheck::Done &done) { done(refusal); }});
+    }
+
+    /// Until it ends, stops, or gets to this step.
+    void go(const QString &until = u"none"_s)
+    {
+        for (int i = 0; i < 400 && !state().isOver() && step() != until && (i == 0 || !run->stop()); ++i)
+            pass(1);
+    }
+    void pass(int sweeps)
+    {
+        for (int i = 0; i < sweeps; ++i) {
+            bench.look();
+            run->proceed();
+        }
+    }
+
+    RolloutBench bench;
+    RunScope scope;
+    std::optional<GoAhead> run;
+    std::optional<RunStop> refusal;
+    QString failing; ///< its first command fails
+    QString useless; ///< its commands succeed without an effect
+    QString printed; ///< by every command, in place of the usual
+    QStringList ran;
+
+private:
+    StepOffer offer()
+    {
+        StepRunner runner(*bench.rollout, bench.cluster.clock);
+        runner.observe(*bench.cluster.last);
+        return runner.offer();
+    }
+
+    Result<void> execute(const StepOffer &offer)
+    {
+        const ProcedureStep now = *state().current();
+        ran << now.id;
+        for (const StepOffer::Command &command : offer.commands) {
+            CommandRun each{.id = QUuid::createUuid().toString(QUuid::Id128),
+                            .step = now.id,
+                            .command = command.index,
+                            .login = command.remote.login};
+            EXPECT_TRUE(bench.rollout->recordRun(each));
+            each.status = RunStatus::Exited;
+            each.exitStatus = now.id == failing ? 1 : 0;
+            for (const Gate &gate : now.exit)
+                each.output += gate.kind != GateKind::Proved ? QString()
+                               : printed.isEmpty()           ? bench.outputFor(gate)
+                                                             : printed;
+            EXPECT_TRUE(bench.rollout->recordRun(each));
+            if (now.id == failing)
+                break;
+        }
+        if (now.id != failing && now.id != useless)
+            bench.perform(now.name(), now.nodes);
+        judgeRuns(*bench.rollout, bench.cluster.clock.utc());
+        return {};
+    }
+};
+
+class GoAheadAlone : public GoAheadTest
+{
+protected:
+    GoAheadAlone() : GoAheadTest(1) {}
+};
+
+TEST_F(GoAheadTest, RunsEachStepOnceAndAsksOnlyBeforehand)
+{
+    start();
+    ASSERT_EQ(scope.questions.size(), 1U);
+    EXPECT_EQ(scope.questions.front().id, u"notes.confirmed"_s);
+    EXPECT_THAT(scope.unseen, IsEmpty());
+    go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed) << qPrintable(step());
+    EXPECT_EQ(ran.size(), std::ssize(scope.steps));
+    EXPECT_THAT(uncheckedOf(state()), IsEmpty());
+}
+
+TEST_F(GoAheadTest, OnAQuietSiteWithoutMetricsItSaysFirstAndLastWhatWentUnchecked)
+{
+    bench.cluster.doesProxyTell = false;
+    for (SimulatedCluster::SimulatedNode &node : bench.cluster.nodes)
+        node.hasMetrics = false;
+    start();
+    const RunListing listing = RunListing::of(scope, Wording().language());
+    EXPECT_THAT(listing.questions,
+                Contains(u"It cannot be seen where the proxy leads. Does it send users to app1, app2 and app3?"_s));
+    EXPECT_THAT(listing.remarks.at(0).lines, Contains(u"No more requests from users"_s));
+    go();
+    ASSERT_EQ(state().phase, RolloutPhase::Completed) << qPrintable(step() + run->stop()->advice.headline.english());
+    EXPECT_THAT(uncheckedText(state(), Wording().language()),
+                Contains(u"No more requests from users: app1, app2 and app3"_s));
+    EXPECT_EQ(rolloutFrom(Journal::read(bench.path).value()).value().statements, state().statements);
+}
+
+TEST_F(GoAheadTest, WhatBecomesUnseenLaterIsAsked)
+{
+    start();
+    for (SimulatedCluster::SimulatedNode &node : bench.cluster.nodes)
+        node.hasMetrics = false;
+    go();
+    EXPECT_EQ(stop(), Stop::Question);
+    EXPECT_EQ(step(), u"app1.drain"_s);
+    pass(3);
+    EXPECT_EQ(evidenceOf(*run->stop(), *bench.rollout)[u"why"].toString(), u"question"_s);
+    ASSERT_TRUE(bench.rollout->confirm(QString(bench.rollout->question()->gate.id)));
+    go(u"app1.soak"_s);
+    EXPECT_EQ(step(), u"app1.soak"_s);
+}
+
+TEST_F(GoAheadTest, NothingRunsUntilTheLoginsWork)
+{
+    refusal = RunStop{Stop::Login, {{}, {guideText("no")}}};
+    start();
+    EXPECT_EQ(scope.checks.size(), 4U);
+    pass(10);
+    EXPECT_EQ(stop(), Stop::Login);
+    EXPECT_THAT(ran, IsEmpty());
+    refusal.reset();
+    run->goOn();
+    go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed);
+}
+
+TEST_F(GoAheadTest, AFailedCommandIsRunAgainOnlyOnRequest)
+{
+    start();
+    failing = u"app2.stop"_s;
+    go();
+    failing.clear();
+    pass(20);
+    ASSERT_TRUE(bench.rollout->pause() && bench.rollout->resume());
+    pass(3);
+    EXPECT_EQ(stop(), Stop::Failed);
+    EXPECT_EQ(ran.count(u"app2.stop"_s), 1);
+    EXPECT_EQ(usersNow(*bench.rollout).english(), u"Users are served by app1 and app3."_s);
+    EXPECT_EQ(changesSoFar(*bench.rollout).front().english(), u"Done: all steps for app1."_s);
+    run->goOn();
+    go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed);
+}
+
+TEST_F(GoAheadTest, ABadDumpStopsIt)
+{
+    start();
+    printed = u"pg_restore: error: could not read from input file: end of file\n"_s;
+    go();
+    EXPECT_EQ(stop(), Stop::Failed);
+    EXPECT_EQ(ran, QStringList{u"backup"_s});
+}
+
+TEST_F(GoAheadTest, ItStaysStoppedWhenTheDangerHasPassed)
+{
+    start(u"restart"_s);
+    go(u"app1.start-again"_s);
+    go(u"app1.soak"_s);
+    bench.cluster.node(u"app3"_s).isRunning = false;
+    go();
+    EXPECT_EQ(stop(), Stop::Unsafe);
+    bench.cluster.start(bench.cluster.node(u"app3"_s));
+    pass(20);
+    EXPECT_EQ(stop(), Stop::Cleared);
+    EXPECT_FALSE(ran.contains(u"app2.drain"_s));
+    run->goOn();
+    go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed);
+}
+
+TEST_F(GoAheadTest, AnotherHostIsNotCovered)
+{
+    start(u"restart"_s);
+    go(u"app1.soak"_s);
+    const auto moved = std::make_shared<ClusterFile>(*bench.cluster.last->file);
+    moved->nodes[1].ssh = u"elsewhere"_s;
+    const ProcedureStep &later = *state().plan->step(u"app2.stop"_s);
+    EXPECT_TRUE(scope.covers(wholeOfferOf(later, *bench.cluster.last->file)));
+    EXPECT_FALSE(scope.covers(wholeOfferOf(later, *moved)));
+}
+
+TEST_F(GoAheadTest, AStepThatAsksAgainEndsTheScopeAndOneByHandIsNeverInIt)
+{
+    ProcedurePlan plan = bench.plan(u"restart"_s);
+    plan.steps[1].isByHand = true;
+    plan.steps[3].traits.add(PlanTrait::AsksAgain);
+    const RunScope first = RunScope::of(plan, 0, *bench.cluster.last, false).value();
+    EXPECT_EQ(first.steps.size(), 2U);
+    EXPECT_TRUE(first.isYours(plan.steps[1].id) && !first.find(plan.steps[1].id));
+    EXPECT_EQ(first.until->id, plan.steps[3].id);
+    EXPECT_NE(RunScope::of(plan, 3, *bench.cluster.last, false).value().find(plan.steps[3].id), nullptr);
+}
+
+TEST_F(GoAheadTest, AHoldDrainsTheNodeAndGoesNoFurther)
+{
+    bench.cluster.breakUploadsByVersion();
+    start();
+    go();
+    EXPECT_EQ(stop(), Stop::Held);
+    pass(30);
+    EXPECT_EQ(ran.last(), u"hold1.app1.drain"_s);
+    EXPECT_EQ(usersNow(*bench.rollout).english(), u"Users are served by app2 and app3."_s);
+    EXPECT_TRUE(evidenceOf(*run->stop(), *bench.rollout).isEmpty()) << "the hold has its own alert";
+}
+
+TEST_F(GoAheadTest, AHoldLeavesTheNodeInIfNoOtherCanServe)
+{
+    bench.cluster.breakUploadsByVersion();
+    start();
+    go(u"hold1.app1.drain"_s);
+    bench.cluster.node(u"app1"_s).isInProxy = true;
+    ran.clear();
+    for (const QString &name : {u"app2"_s, u"app3"_s})
+        bench.cluster.node(name).isRunning = false;
+    pass(20);
+    EXPECT_THAT(ran, IsEmpty());
+}
+
+TEST_F(GoAheadAlone, AServerThatDoesNotStartIsCriticalAndCanBeTriedAgain)
+{
+    start(u"restart"_s);
+    useless = u"app1.start-again"_s;
+    go();
+    ASSERT_EQ(stop(), Stop::NoStart);
+    EXPECT_TRUE(usersNow(*bench.rollout).english().startsWith(u"Users have been cut off for"));
+    PlannedWork work = bench.rollout->expectations();
+    work.stop = evidenceOf(*run->stop(), *bench.rollout);
+    bench.cluster.bench.evaluator().expect(work);
+    const ClusterStatePtr seen = bench.cluster.sweep();
+    const auto finding = std::ranges::find(seen->findings, Code::UpgradeStopped, &Finding::code);
+    ASSERT_NE(finding, seen->findings.end());
+    EXPECT_EQ(finding->severity, Severity::Critical);
+    useless.clear();
+    run->goOn();
+    go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed);
+}
+
+TEST_F(GoAheadAlone, ItsTimesAreTheNextPlansEstimateOnThisSiteOnly)
+{
+    start(u"restart"_s);
+    go();
+    PastTimes times = pastTimesOf(state());
+    const Pace restart = Pace::of(*state().plan, {times});
+    EXPECT_EQ(restart.away, 30s);
+    EXPECT_THAT(restart.untimed, IsEmpty());
+    EXPECT_EQ(Pace::of(bench.plan(u"upgrade-with-downtime"_s), {times}).untimed,
+              (std::vector{guideText("a backup"), guideText("a download")}));
+    times.addresses = {u"10.9.9.9:8065"_s};
+    EXPECT_EQ(Pace::of(*state().plan, {times}).away, std::nullopt);
+}
+
+} // namespace
+} // namespace rollcall::test

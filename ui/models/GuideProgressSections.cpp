@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The guide page as a whole while a procedure is under way: its stages, what a run does, and the way back.
+#include "guide/plan/Stages.h"
+#include "guide/rollout/Standing.h"
+#include "guide/soak/Hold.h"
+#include "ui/models/GuideSections.h"
+#include "ui/models/GuideWords.h"
+#include "ui/models/Words.h"
+
+#include <QCoreApplication>
+
+namespace rollcall::guide_sections {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct GuideProgress
+{
+    Q_DECLARE_TR_FUNCTIONS(GuideProgress)
+};
+
+/// Joins the turns of nodes that are all done or all to come, so that fifty nodes take no more rows than four.
+std::vector<StepStage> shownStages(const RolloutState &state)
+{
+    const std::vector<StepStage> all = stagesOf(*state.plan);
+    std::vector<StepStage> shown;
+    for (const StepStage &stage : all) {
+        const bool isLikeLast = all.size() > 6 && !shown.empty() && !stage.nodes.isEmpty() &&
+                                !shown.back().nodes.isEmpty() &&
+                                (stage.end <= state.step || shown.back().first > state.step);
+        if (!isLikeLast) {
+            shown.push_back(stage);
+            continue;
+        }
+        shown.back().nodes += stage.nodes;
+        shown.back().end = stage.end;
+    }
+    return shown;
+}
+
+QString resultOf(const StepStage &stage, const RolloutState &state)
+{
+    const ProcedurePlan &plan = *state.plan;
+    if (stage.nodes.isEmpty())
+        return effectOf(stage, plan, words::wording().language());
+    QStringList sentences{plan.kind().isUpgrade() ? GuideProgress::tr("On %1.").arg(Wording::plain(plan.to, 40))
+                                                  : GuideProgress::tr("Done.")};
+    if (const Gate *gate = soak::comparingGate(&plan.steps[stage.end - 1]);
+        gate && gate->nodes == stage.nodes && state.gates.contains(gate->id))
+        sentences << guide_words::text(state.gates.at(gate->id).evidence);
+    return sentences.join(u' ');
+}
+
+GuideSection stages(const GuideSession &session, const QDateTime &utc)
+{
+    const RolloutState &state = session.state();
+    const RunStop *stop = session.stop();
+    const bool hasStopped = stop && stop->kind < RunStop::Kind::Cleared;
+    GuideSection section{.id = u"stages"_s};
+    for (const StepStage &stage : shownStages(state)) {
+        const bool isDone = stage.end <= state.step;
+        const bool isCurrent = !isDone && stage.first <= state.step;
+        const bool isOverridden = std::ranges::any_of(state.overrides, [&](const GateOverride &each) {
+            const auto steps = std::span(state.plan->steps).subspan(stage.first, stage.end - stage.first);
+            return std::ranges::count(steps, each.step, &ProcedureStep::id) > 0;
+        });
+        GuideRow &row = section.rows.emplace_back(
+            GuideRow{.mark = isDone                    ? (isOverridden ? GuideMark::Warning : GuideMark::Good)
+                             : isCurrent && hasStopped ? GuideMark::Bad
+                                                       : GuideMark::Waiting,
+                     .text = isDone                  ? resultOf(stage, state)
+                             : isCurrent             ? guide_words::text(state.current()->title)
+                             : stage.nodes.isEmpty() ? effectOf(stage, *state.plan, words::wording().language())
+                                                     : GuideProgress::tr("Not begun"),
+                     .label = stage.nodes.size() > 2  ? GuideProgress::tr("%1 nodes").arg(stage.nodes.size())
+                              : stage.nodes.isEmpty() ? guide_words::text(stage.name)
+                                                      : Wording::plain(stage.nodes.join(u", "), 40),
+                     .isCurrent = isCurrent});
+        if (isDone || isCurrent)
+            row.aside = words::age(Milliseconds(std::max<qint64>(
+                0, state.times[stage.first].enteredAt.msecsTo(isDone ? state.times[stage.end - 1].doneAt : utc))));
+    }
+    return section;
+}
+
+GuideSection now(const GuideSession &session)
+{
+    const RolloutState &state = session.state();
+    const CommandRun *open = state.openRun();
+    if (!open || open->command >= state.current()->commands.size())
+        return {};
+    const ProcedureCommand &command = state.current()->commands[open->command];
+    GuideRow row{.text = guide_words::text(command.title)};
+    if (command.title.isEmpty() || command.run.size() <= 120)
+        row.code = command.run;
+    if (const QString trouble = session.runner().trouble(); !trouble.isEmpty())
+        row.details << trouble;
+    return {.id = u"now"_s,
+            .heading = GuideProgress::tr("Now, on %1").arg(Wording::plain(command.host, 64)),
+            .rows = {row},
+            .isJoined = true};
+}
+
+/// The page's summary has the headline.
+GuideSection cause(const RunStop &stop)
+{
+    GuideSection section{.id = u"cause"_s};
+    for (const GuideText &detail : stop.advice.details)
+        section.rows.push_back({.text = guide_words::text(detail)});
+    if (!stop.output.isEmpty())
+        section.rows.push_back({.details = {GuideProgress::tr("The command printed:")}, .code = stop.output});
+    // Each step of a remedy may depend on the last one's output, so they are not chained.
+    for (const ProcedureCommand &command : stop.advice.commands)
+        section.rows.push_back({.commands = {command}});
+    return section;
+}
+
+GuideSection changes(const Rollout &rollout)
+{
+    GuideSection section{.id = u"changes"_s, .heading = GuideProgress::tr("What has changed so far"), .isJoined = true};
+    if (const QStringList diff = diffSoFar(rollout); !diff.isEmpty())
+        section.rows.push_back({.code = diff.join(u'\n')});
+    QStringList sentences;
+    std::ranges::transform(changesSoFar(rollout), std::back_inserter(sentences), guide_words::text);
+    section.rows.push_back({.text = sentences.join(u'\n')});
+    return section;
+}
+
+GuideSection waysOn(const GuideSession &session)
+{
+    const WayBackNow back = wayBackOf(session.rollout());
+    const RunStop *stop = session.stop();
+    GuideSection section{.id = u"ways"_s, .heading = GuideProgress::tr("If you roll back now"), .isCondition = true};
+    if (back.sentences.empty())
+        return section;
+    section.rows.push_back({.text = back.in(words::wording().language())});
+    if (!stop || stop->kind >= RunStop::Kind::Cleared || !back.isPossible)
+        return section;
+    section.heading = GuideProgress::tr("Two ways on");
+    section.rows = {{.text = GuideProgress::tr("Roll back."), .details = {section.rows.front().text}},
+                    {.text = GuideProgress::tr("Fix it and try again.")}};
+    if (areUsersCutOff(session.rollout()))
+        section.rows.back().details << GuideProgress::tr("Users stay cut off meanwhile.");
+    return section;
+}
+
+/// Of what a person who does the step would see, what still matters while Rollcall does it.
+bool mattersInRun(const GuideSection &section, const GuideSession &session)
+{
+    static const QStringList Always{u"comparison"_s, u"errors"_s, u"due"_s, u"soak"_s};
+    const RunStop *stop = session.stop();
+    if (section.id == "effect"_L1)
+        return !stop && !section.rows.front().code.isEmpty();
+    if (section.id == "question"_L1)
+        return asksWhetherFixed(session.rollout());
+    if (section.id == "migration"_L1)
+        return !stop || stop->kind == RunStop::Kind::Slow;
+    return section.isCondition || Always.contains(section.id);
+}
+
+} // namespace
+
+std::vector<GuideSection> progress(const GuideSession &session, TimePoint at, const QDateTime &utc)
+{
+    const Rollout &rollout = session.rollout();
+    const RolloutState &state = session.state();
+    const RunStop *stop = session.stop();
+    std::vector<GuideSection> own =
+        step(rollout, at, !session.runner().offer(true).commands.empty() || state.openRun());
+    std::vector<GuideSection> sections{stages(session, utc)};
+    GuideRow ran = transcript(session, session.isRunning());
+    if (session.isRunning()) {
+        std::erase_if(own, [&session](const GuideSection &each) { return !mattersInRun(each, session); });
+        sections.push_back(stop ? cause(*stop) : now(session));
+        if (stop && stop->kind < RunStop::Kind::Cleared)
+            own.push_back(changes(rollout));
+        if (!ran.text.isEmpty())
+            own.push_back({.id = u"output"_s,
+                           .heading = GuideProgress::tr("Output and earlier commands"),
+                           .rows = {std::move(ran)},
+                           .isFolded = true});
+    } else if (!ran.text.isEmpty()) { // above the commands, which may fill the screen
+        const auto isScript = [](const GuideSection &each) {
+            return each.id == "effect"_L1 || each.id == "commands"_L1;
+        };
+        own.insert(std::ranges::find_if(own, isScript), {.id = u"runs"_s, .rows = {std::move(ran)}});
+    }
+    std::ranges::move(own, std::back_inserter(sections));
+    sections.push_back(stepsFrom(*state.plan, state.step + 1, GuideProgress::tr("Later steps")));
+    const auto firstCondition = std::ranges::find_if(sections, &GuideSection::isCondition);
+    sections.insert(stop && stop->kind < RunStop::Kind::Held ? firstCondition : sections.end(), waysOn(session));
+    std::erase_if(sections, [](const GuideSection &each) { return each.rows.empty(); });
+    return sections;
+}
+
+} // namespace rollcall::guide_sections
