@@ -2130,6 +2130,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Type %1 to start</source>
         <translation>Geben Sie zum Starten %1 ein</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3058,6 +3066,140 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>GuideOutlook</name>
+    <message>
+        <source>Docker Compose, container %1</source>
+        <translation>Docker Compose, Container %1</translation>
+    </message>
+    <message>
+        <source>Docker, container %1</source>
+        <translation>Docker, Container %1</translation>
+    </message>
+    <message>
+        <source>Debian package in %1</source>
+        <translation>Debian-Paket in %1</translation>
+    </message>
+    <message>
+        <source>Tarball in %1</source>
+        <translation>Tar-Archiv in %1</translation>
+    </message>
+    <message>
+        <source>%1 are free, and the program takes %2</source>
+        <translation>%1 sind frei, das Programm belegt %2</translation>
+    </message>
+    <message>
+        <source>%1 are free</source>
+        <translation>%1 sind frei</translation>
+    </message>
+    <message>
+        <source>Found on %1</source>
+        <translation>Auf %1 gefunden</translation>
+    </message>
+    <message>
+        <source>Found on %1 nodes</source>
+        <translation>Auf %1 Knoten gefunden</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Jetzt prüfen</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>Installiert als</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Room</source>
+        <translation>Speicherplatz</translation>
+    </message>
+    <message>
+        <source>Uploads</source>
+        <translation>Uploads</translation>
+    </message>
+    <message>
+        <source>Not part of this backup. The upgrade does not touch them.</source>
+        <translation>Nicht Teil dieser Sicherung. Das Upgrade lässt sie unverändert.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Was passieren wird</translation>
+    </message>
+    <message>
+        <source>users are cut off</source>
+        <translation>Benutzer sind getrennt</translation>
+    </message>
+    <message>
+        <source>users keep working</source>
+        <translation>Benutzer arbeiten weiter</translation>
+    </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>Nur die ersten %1 sind aufgeführt.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideProgress</name>
+    <message>
+        <source>On %1.</source>
+        <translation>Auf Version %1.</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>Erledigt.</translation>
+    </message>
+    <message>
+        <source>Not begun</source>
+        <translation>Nicht begonnen</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 Knoten</translation>
+    </message>
+    <message>
+        <source>Now, on %1</source>
+        <translation>Jetzt auf %1</translation>
+    </message>
+    <message>
+        <source>The command printed:</source>
+        <translation>Ausgabe des Befehls:</translation>
+    </message>
+    <message>
+        <source>What has changed so far</source>
+        <translation>Was sich bisher geändert hat</translation>
+    </message>
+    <message>
+        <source>If you roll back now</source>
+        <translation>Wenn Sie jetzt zurückrollen</translation>
+    </message>
+    <message>
+        <source>Two ways on</source>
+        <translation>Zwei Möglichkeiten</translation>
+    </message>
+    <message>
+        <source>Roll back.</source>
+        <translation>Zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Fix it and try again.</source>
+        <translation>Ursache beheben und erneut versuchen.</translation>
+    </message>
+    <message>
+        <source>Users stay cut off meanwhile.</source>
+        <translation>Die Benutzer bleiben so lange getrennt.</translation>
+    </message>
+    <message>
+        <source>Output and earlier commands</source>
+        <translation>Ausgabe und frühere Befehle</translation>
+    </message>
+    <message>
+        <source>Later steps</source>
+        <translation>Spätere Schritte</translation>
+    </message>
+</context>
+<context>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
@@ -3168,16 +3310,36 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>„%1“ bestätigen</translation>
     </message>
     <message>
-        <source>Roll Back…</source>
-        <translation>Zurückrollen…</translation>
-    </message>
-    <message>
         <source>The cause is fixed</source>
         <translation>Die Ursache ist behoben</translation>
     </message>
     <message>
         <source>Keep this version</source>
         <translation>Diese Version behalten</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Go On</source>
+        <translation>Fortfahren</translation>
+    </message>
+    <message>
+        <source>Run the Remaining Steps…</source>
+        <translation>Restliche Schritte ausführen…</translation>
+    </message>
+    <message>
+        <source>Go On Step by Step</source>
+        <translation>Schritt für Schritt fortfahren</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Verfahren beenden…</translation>
     </message>
 </context>
 <context>
@@ -3226,36 +3388,12 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Für Prüfungen nutzen</translation>
     </message>
     <message>
-        <source>Steps (%1)</source>
-        <translation>Schritte (%1)</translation>
-    </message>
-    <message>
         <source>Proven</source>
         <translation>Nachgewiesen</translation>
     </message>
     <message>
-        <source>Confirmed by %1, not proven</source>
-        <translation>Von %1 bestätigt, nicht nachgewiesen</translation>
-    </message>
-    <message>
-        <source>Confirmed, not proven</source>
-        <translation>Bestätigt, nicht nachgewiesen</translation>
-    </message>
-    <message>
-        <source>Not yet</source>
-        <translation>Noch nicht</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
         <source>Overridden by %1 at %2: %3</source>
         <translation>Übergangen von %1 (%2): %3</translation>
-    </message>
-    <message>
-        <source>Done when</source>
-        <translation>Erledigt, wenn</translation>
     </message>
     <message>
         <source>Expected: %1</source>
@@ -3354,10 +3492,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Nichts.</translation>
     </message>
     <message>
-        <source>Conditions from earlier steps that no longer hold</source>
-        <translation>Was frühere Schritte erreicht haben, gilt nicht mehr</translation>
-    </message>
-    <message>
         <source>Only the first %1 are listed.</source>
         <translation>Nur die ersten %1 sind aufgeführt.</translation>
     </message>
@@ -3370,16 +3504,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Hosts über ssh prüfen</translation>
     </message>
     <message>
-        <source>Safe while</source>
-        <translation>Sicher, solange</translation>
-    </message>
-    <message>
         <source>This needs new output, or an override.</source>
         <translation>Hier hilft nur eine neue Ausgabe oder das Übergehen.</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>Frage</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -3448,10 +3574,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Konnte nicht geprüft werden (%1)</translation>
     </message>
     <message>
-        <source>How this was proven</source>
-        <translation>So wurde es nachgewiesen</translation>
-    </message>
-    <message>
         <source>How to undo this step</source>
         <translation>So machen Sie diesen Schritt rückgängig</translation>
     </message>
@@ -3468,10 +3590,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Nicht belegt</translation>
     </message>
     <message>
-        <source>The cause is fixed</source>
-        <translation>Die Ursache ist behoben</translation>
-    </message>
-    <message>
         <source>%1, on %2</source>
         <translation>%1, auf %2</translation>
     </message>
@@ -3482,14 +3600,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Open Result…</source>
         <translation>Ergebnis öffnen…</translation>
-    </message>
-    <message>
-        <source>Try Again…</source>
-        <translation>Erneut erproben…</translation>
-    </message>
-    <message>
-        <source>Try on a Copy…</source>
-        <translation>An einer Kopie erproben…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
@@ -3508,16 +3618,40 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Blockiert</translation>
     </message>
     <message>
-        <source>Steps, and changes that may concern you · %1</source>
-        <translation>Schritte sowie Änderungen, die Sie betreffen könnten · %1</translation>
-    </message>
-    <message>
         <source>Changes that matter only to some sites (%1)</source>
         <translation>Änderungen, die nur manche Installationen betreffen (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
         <translation>Davon hängt ab, ob ein Punkt weiter oben zutrifft.</translation>
+    </message>
+    <message>
+        <source>%1; %2 could not be made</source>
+        <translation>%1; %2 nicht durchführbar</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you · %1</source>
+        <translation>Änderungen, die Sie betreffen könnten · %1</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>Alle Schritte und Befehle (%1)</translation>
+    </message>
+    <message>
+        <source>Waiting for</source>
+        <translation>Warten auf</translation>
+    </message>
+    <message>
+        <source>Conditions that are met (%1)</source>
+        <translation>Erfüllte Prüfpunkte (%1)</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Nicht geprüft, weil Rollcall es nicht sehen konnte</translation>
     </message>
 </context>
 <context>
@@ -3634,50 +3768,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>%1 bis %2</translation>
     </message>
     <message>
-        <source>Notes</source>
-        <translation>Hinweise</translation>
-    </message>
-    <message>
-        <source>Backup</source>
-        <translation>Sichern</translation>
-    </message>
-    <message>
-        <source>Download</source>
-        <translation>Herunterladen</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Herausnehmen</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stoppen</translation>
-    </message>
-    <message>
-        <source>Install</source>
-        <translation>Installieren</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Starten</translation>
-    </message>
-    <message>
-        <source>Soak</source>
-        <translation>Beobachten</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Prüfen</translation>
-    </message>
-    <message>
-        <source>Clean up</source>
-        <translation>Aufräumen</translation>
-    </message>
-    <message>
-        <source>Schema</source>
-        <translation>Schema</translation>
-    </message>
-    <message>
         <source>Database failover</source>
         <translation>Datenbank-Failover</translation>
     </message>
@@ -3690,68 +3780,32 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Konfigurationsreparatur</translation>
     </message>
     <message>
-        <source>Variables</source>
-        <translation>Variablen</translation>
-    </message>
-    <message>
-        <source>Prepare</source>
-        <translation>Vorbereiten</translation>
-    </message>
-    <message>
-        <source>Configure</source>
-        <translation>Konfigurieren</translation>
-    </message>
-    <message>
         <source>All but one together, with downtime</source>
         <translation>Alle bis auf einen zusammen, mit Ausfallzeit</translation>
-    </message>
-    <message>
-        <source>Passwords</source>
-        <translation>Passwörter</translation>
     </message>
     <message>
         <source>Patch or reboot</source>
         <translation>Patchen oder Host neu starten</translation>
     </message>
     <message>
-        <source>Change</source>
-        <translation>Ändern</translation>
+        <source>Not now: %1</source>
+        <translation>Jetzt nicht: %1</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>Zurücknehmen</translation>
+        <source>Ready to upgrade to %1, with warnings</source>
+        <translation>Bereit für das Upgrade auf %1, mit Warnungen</translation>
     </message>
     <message>
-        <source>Reboot</source>
-        <translation>Host-Neustart</translation>
+        <source>Ready to upgrade to %1</source>
+        <translation>Bereit für das Upgrade auf %1</translation>
     </message>
     <message>
-        <source>New boot</source>
-        <translation>Neu gebootet</translation>
+        <source>Ready, with warnings: %1</source>
+        <translation>Bereit, mit Warnungen: %1</translation>
     </message>
     <message>
-        <source>Migrations</source>
-        <translation>Migrationen</translation>
-    </message>
-    <message>
-        <source>Versions</source>
-        <translation>Versionen</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Einstellungen</translation>
-    </message>
-    <message>
-        <source>Secrets</source>
-        <translation>Secrets</translation>
-    </message>
-    <message>
-        <source>Other hosts</source>
-        <translation>Andere Hosts</translation>
-    </message>
-    <message>
-        <source>Rejoin</source>
-        <translation>Aufnehmen</translation>
+        <source>Ready: %1</source>
+        <translation>Bereit: %1</translation>
     </message>
 </context>
 <context>
@@ -9379,10 +9433,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>All servers follow by themselves. These settings change: {keys}.</source>
         <translation>Alle Server übernehmen die Änderung von selbst. Diese Einstellungen ändern sich: {keys}.</translation>
-    </message>
-    <message>
-        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
-        <translation>Sind Konfiguration, gemeinsame Dateien und Grenzen auf {nodes} dieselben wie auf den anderen Servern?</translation>
     </message>
     <message>
         <source>At the level DEBUG the log fills the disk and may hold what users write.</source>
@@ -15273,10 +15323,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Es dauert etwa {value}.</translation>
     </message>
     <message>
-        <source>A large database takes longer.</source>
-        <translation>Eine große Datenbank braucht länger.</translation>
-    </message>
-    <message>
         <source>It is unknown whether it can be undone.</source>
         <translation>Ob es sich rückgängig machen lässt, ist unbekannt.</translation>
     </message>
@@ -16835,30 +16881,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Keine lange Transaktion ist offen</translation>
     </message>
     <message>
-        <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation>Auf der Kopie dauerten die Migrationen {value}. Der Rest ist geschätzt: eine Minute pro Schritt plus Wartezeit.</translation>
-    </message>
-    <message>
-        <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation>Das ist geschätzt: eine Minute pro Schritt plus Wartezeit.</translation>
-    </message>
-    <message>
-        <source>in all.</source>
-        <translation>insgesamt.</translation>
-    </message>
-    <message>
-        <source>Cannot be undone</source>
-        <translation>Nicht umkehrbar</translation>
-    </message>
-    <message>
-        <source>Nothing to undo</source>
-        <translation>Nichts zurückzunehmen</translation>
-    </message>
-    <message>
-        <source>Can be undone</source>
-        <translation>Umkehrbar</translation>
-    </message>
-    <message>
         <source>About {value}</source>
         <translation>Etwa {value}</translation>
     </message>
@@ -16867,32 +16889,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>Downtime</source>
-        <translation>Ausfallzeit</translation>
-    </message>
-    <message>
-        <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation>Es gibt eine Ausfallzeit: Alle Benutzer sind etwa {value} lang getrennt.</translation>
-    </message>
-    <message>
-        <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation>Das sind {value} für gemessene Migrationen plus eine Minute pro Schritt.</translation>
-    </message>
-    <message>
-        <source>That is a guess, and migrations come on top.</source>
-        <translation>Das ist geschätzt, und die Migrationen kommen hinzu.</translation>
-    </message>
-    <message>
-        <source>of downtime for all users.</source>
-        <translation>Ausfallzeit für alle Benutzer.</translation>
-    </message>
-    <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
         <translation>Auf der Kopie war keine Migration zu sehen, die Lesen oder Schreiben blockiert.</translation>
-    </message>
-    <message>
-        <source>Nothing blocked</source>
-        <translation>Nichts blockiert</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
@@ -16911,28 +16909,12 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>lang können Benutzer nicht in {tables} schreiben.</translation>
     </message>
     <message>
-        <source>May interrupt users</source>
-        <translation>Unterbrechung möglich</translation>
-    </message>
-    <message>
-        <source>No downtime</source>
-        <translation>Keine Ausfallzeit</translation>
-    </message>
-    <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
         <translation>Nur die Sicherung bringt das alte Schema zurück. Auf der Kopie dauerte ihre Wiederherstellung {value}.</translation>
     </message>
     <message>
-        <source>Undoing needs the backup</source>
-        <translation>Zurück nur mit Sicherung</translation>
-    </message>
-    <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
         <translation>Das Schema lässt sich zurückrollen. Prüfen Sie die Upgrade-Hinweise auf unumkehrbare Änderungen an Daten.</translation>
-    </message>
-    <message>
-        <source>Can probably be undone</source>
-        <translation>Wahrscheinlich umkehrbar</translation>
     </message>
     <message>
         <source>except for this:</source>
@@ -16965,10 +16947,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Not tried on a copy</source>
         <translation>Nicht an einer Kopie erprobt</translation>
-    </message>
-    <message>
-        <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation>Die Antworten oben sind geschätzt. Ein Probelauf misst die Migrationen an einer Sicherung, getrennt von der Produktion.</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
@@ -19299,6 +19277,389 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>{nodes} listened only on another address</source>
         <translation>{nodes} lauschte nur auf einer anderen Adresse</translation>
     </message>
+    <message>
+        <source>Users are cut off.</source>
+        <translation>Die Benutzer sind getrennt.</translation>
+    </message>
+    <message>
+        <source>Not checked: Rollcall cannot see it, and {person} let the run go on without it.</source>
+        <translation>Nicht geprüft: Rollcall kann es nicht sehen, und {person} hat den Durchlauf ohne diese Prüfung fortfahren lassen.</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>ein Neustart</translation>
+    </message>
+    <message>
+        <source>a backup</source>
+        <translation>eine Sicherung</translation>
+    </message>
+    <message>
+        <source>a download</source>
+        <translation>ein Download</translation>
+    </message>
+    <message>
+        <source>a reboot</source>
+        <translation>ein Host-Neustart</translation>
+    </message>
+    <message>
+        <source>a copy of the database</source>
+        <translation>eine Kopie der Datenbank</translation>
+    </message>
+    <message>
+        <source>your own work</source>
+        <translation>Ihre eigenen Arbeiten</translation>
+    </message>
+    <message>
+        <source>a change of the pods</source>
+        <translation>eine Änderung der Pods</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, most of it the backup.</source>
+        <translation>So lange dauerten die Schritte hier zuletzt; das meiste entfiel auf die Sicherung.</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, plus soak time.</source>
+        <translation>So lange dauerten die Schritte hier zuletzt, plus Wartezeit.</translation>
+    </message>
+    <message>
+        <source>Not timed on this site yet: {steps}.</source>
+        <translation>Hier noch nicht gemessen: {steps}.</translation>
+    </message>
+    <message>
+        <source>It takes at least {value}.</source>
+        <translation>Es dauert mindestens {value}.</translation>
+    </message>
+    <message>
+        <source>At least {value}</source>
+        <translation>Mindestens {value}</translation>
+    </message>
+    <message>
+        <source>Is not possible</source>
+        <translation>Nicht möglich</translation>
+    </message>
+    <message>
+        <source>Is not needed</source>
+        <translation>Nicht nötig</translation>
+    </message>
+    <message>
+        <source>Works</source>
+        <translation>Möglich</translation>
+    </message>
+    <message>
+        <source>Migrations took {value} on the copy.</source>
+        <translation>Die Migrationen dauerten auf der Kopie {value}.</translation>
+    </message>
+    <message>
+        <source>Any migrations come on top.</source>
+        <translation>Etwaige Migrationen kommen hinzu.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>The last restart here took {value}.</source>
+        <translation>Der letzte Neustart dauerte hier {value}.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not timed a restart here yet.</source>
+        <translation>Rollcall hat hier noch keinen Neustart gemessen.</translation>
+    </message>
+    <message>
+        <source>For one restart</source>
+        <translation>Für einen Neustart</translation>
+    </message>
+    <message>
+        <source>Not at all</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Possibly</source>
+        <translation>Möglich</translation>
+    </message>
+    <message>
+        <source>Needs the backup</source>
+        <translation>Nur mit der Sicherung</translation>
+    </message>
+    <message>
+        <source>Probably works</source>
+        <translation>Wahrscheinlich möglich</translation>
+    </message>
+    <message>
+        <source>Loses nothing</source>
+        <translation>Ohne Verluste</translation>
+    </message>
+    <message>
+        <source>Users are cut off</source>
+        <translation>Ausfallzeit für Benutzer</translation>
+    </message>
+    <message>
+        <source>It takes</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Going back</source>
+        <translation>Weg zurück</translation>
+    </message>
+    <message>
+        <source>The release data is {value} days old, so there may be newer versions.</source>
+        <translation>Die Release-Daten sind {value} Tage alt, es kann also neuere Versionen geben.</translation>
+    </message>
+    <message>
+        <source>A trial measures the migrations on a backup, away from production.</source>
+        <translation>Ein Probelauf misst die Migrationen an einer Sicherung, abseits der Produktion.</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Vorbereitung</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>Umstellung</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>Abschluss</translation>
+    </message>
+    <message>
+        <source>Prove</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Conditions that could not be checked: {value}.</source>
+        <translation>Prüfpunkte, die sich nicht prüfen ließen: {value}.</translation>
+    </message>
+    <message>
+        <source>The commands of the step found nothing.</source>
+        <translation>Die Befehle des Schritts haben nichts gefunden.</translation>
+    </message>
+    <message>
+        <source>Users have been cut off for {time}.</source>
+        <translation>Die Benutzer sind schon {time} lang getrennt.</translation>
+    </message>
+    <message>
+        <source>It is not known whether users are served.</source>
+        <translation>Ob die Benutzer bedient werden, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Users are served by {nodes}.</source>
+        <translation>Die Benutzer werden von {nodes} bedient.</translation>
+    </message>
+    <message>
+        <source>Done: {step}.</source>
+        <translation>Erledigt: {step}.</translation>
+    </message>
+    <message>
+        <source>Begun, but not finished: {step}.</source>
+        <translation>Begonnen, aber nicht abgeschlossen: {step}.</translation>
+    </message>
+    <message>
+        <source>Done: all steps for {nodes}.</source>
+        <translation>Erledigt: alle Schritte für {nodes}.</translation>
+    </message>
+    <message>
+        <source>Nothing that users would notice.</source>
+        <translation>Nichts, was Benutzer bemerken würden.</translation>
+    </message>
+    <message>
+        <source>A promotion cannot be undone. Finish the failover.</source>
+        <translation>Das Hochstufen lässt sich nicht rückgängig machen. Schließen Sie das Failover ab.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo that users would notice.</source>
+        <translation>Es ist nichts zurückzunehmen, was Benutzer bemerken würden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} returns to {version}.</source>
+        <translation>
+            <numerusform>{nodes} kehrt zu {version} zurück.</numerusform>
+            <numerusform>{nodes} kehren zu {version} zurück.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The steps so far are undone, the last one first.</source>
+        <translation>Die bisherigen Schritte werden zurückgenommen, der letzte zuerst.</translation>
+    </message>
+    <message>
+        <source>Users are cut off until that is done.</source>
+        <translation>Bis das erledigt ist, sind die Benutzer getrennt.</translation>
+    </message>
+    <message>
+        <source>Users keep working.</source>
+        <translation>Die Benutzer können weiterarbeiten.</translation>
+    </message>
+    <message>
+        <source>Rollcall begins no further step until you say so.</source>
+        <translation>Rollcall beginnt keinen weiteren Schritt, bis Sie es sagen.</translation>
+    </message>
+    <message>
+        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <translation>Der Grund für den Stopp besteht nicht mehr. Rollcall fährt fort, sobald Sie es sagen.</translation>
+    </message>
+    <message>
+        <source>The step&apos;s commands have not all been run.</source>
+        <translation>Es wurden nicht alle Befehle des Schritts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>This step needs you. The run goes on after it.</source>
+        <translation>Bei diesem Schritt sind Sie gefragt. Danach geht der Durchlauf weiter.</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover this step&apos;s commands.</source>
+        <translation>Ihre Freigabe gilt nicht für die Befehle dieses Schritts.</translation>
+    </message>
+    <message>
+        <source>The run has not begun, because a login does not allow it.</source>
+        <translation>Der Durchlauf hat nicht begonnen, weil ein Zugang nicht ausreicht.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {host}: {why}</source>
+        <translation>Rollcall kann auf {host} keine Befehle ausführen: {why}</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
+        <translation>sudo verlangt auf {host} ein Passwort. Erlauben Sie {login} sudo ohne Passwort (NOPASSWD), oder gehen Sie Schritt für Schritt vor.</translation>
+    </message>
+    <message>
+        <source>sudo does not work on {host}: {why}</source>
+        <translation>sudo funktioniert auf {host} nicht: {why}</translation>
+    </message>
+    <message>
+        <source>First, to try the logins</source>
+        <translation>Zuerst, um die Zugänge zu testen</translation>
+    </message>
+    <message>
+        <source>On {host} (ssh {login}):</source>
+        <translation>Auf {host} (ssh {login}):</translation>
+    </message>
+    <message>
+        <source>The same commands as in step {number}.</source>
+        <translation>Dieselben Befehle wie in Schritt {number}.</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>Auf diesem Rechner:</translation>
+    </message>
+    <message>
+        <source>On {hosts}:</source>
+        <translation>Auf {hosts}:</translation>
+    </message>
+    <message>
+        <source>This is a rehearsal: the built-in cluster acts out each step, and none of these commands is run.</source>
+        <translation>Dies ist eine Übung: Der eingebaute Cluster spielt jeden Schritt durch, und keiner dieser Befehle wird ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Rollcall runs these commands and no others, each step as soon as it is safe. It stops at anything unexpected, and never retries or rolls back by itself.</source>
+        <translation>Rollcall führt nur diese Befehle aus, jeden Schritt, sobald es sicher ist. Bei allem Unerwarteten stoppt es. Von sich aus wiederholt es nichts und rollt nichts zurück.</translation>
+    </message>
+    <message>
+        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <translation>Erweist sich die Änderung als schlechter für die Benutzer, hält Rollcall sie nach Möglichkeit vom geänderten Knoten fern und stoppt.</translation>
+    </message>
+    <message>
+        <source>The run goes on without these checks if Rollcall cannot see them</source>
+        <translation>Der Durchlauf geht ohne diese Prüfungen weiter, wenn Rollcall sie nicht durchführen kann</translation>
+    </message>
+    <message>
+        <source>Stay close: the run waits for you at these steps</source>
+        <translation>Bleiben Sie in der Nähe: Bei diesen Schritten wartet der Durchlauf auf Sie</translation>
+    </message>
+    <message>
+        <source>It asks again before this step</source>
+        <translation>Vor diesem Schritt fragt Rollcall erneut</translation>
+    </message>
+    <message>
+        <source>Only on a hold: {step}</source>
+        <translation>Nur wenn die Änderung angehalten wird: {step}</translation>
+    </message>
+    <message>
+        <source>There is still no answer from {nodes}.</source>
+        <translation>Von {nodes} kommt noch immer keine Antwort.</translation>
+    </message>
+    <message>
+        <source>the guide has stopped</source>
+        <translation>die Anleitung wurde gestoppt</translation>
+    </message>
+    <message>
+        <source>a guided change had stopped</source>
+        <translation>eine geführte Änderung war gestoppt</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {hosts}</source>
+        <translation>Rollcall kann auf {hosts} keine Befehle ausführen</translation>
+    </message>
+    <message>
+        <source>a step failed on {hosts}</source>
+        <translation>ein Schritt ist auf {hosts} fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>{version} does not start on {hosts}</source>
+        <translation>{version} startet auf {hosts} nicht</translation>
+    </message>
+    <message>
+        <source>the server does not start on {hosts}</source>
+        <translation>der Server startet auf {hosts} nicht</translation>
+    </message>
+    <message>
+        <source>it is not safe to go on</source>
+        <translation>es ist nicht sicher, fortzufahren</translation>
+    </message>
+    <message>
+        <source>a step takes too long</source>
+        <translation>ein Schritt dauert zu lange</translation>
+    </message>
+    <message>
+        <source>a step takes too long on {hosts}</source>
+        <translation>ein Schritt dauert auf {hosts} zu lange</translation>
+    </message>
+    <message>
+        <source>the guide was closed halfway</source>
+        <translation>die Anleitung wurde mittendrin geschlossen</translation>
+    </message>
+    <message>
+        <source>the guide needs your answer</source>
+        <translation>die Anleitung braucht Ihre Antwort</translation>
+    </message>
+    <message>
+        <source>the rollback is waiting: {why}</source>
+        <translation>der Rollback wartet: {why}</translation>
+    </message>
+    <message>
+        <source>the rollback has stopped: {why}</source>
+        <translation>der Rollback wurde gestoppt: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade is waiting: {why}</source>
+        <translation>das Upgrade wartet: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade has stopped: {why}</source>
+        <translation>das Upgrade wurde gestoppt: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work is waiting: {why}</source>
+        <translation>die geplanten Arbeiten warten: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work has stopped: {why}</source>
+        <translation>die geplanten Arbeiten wurden gestoppt: {why}</translation>
+    </message>
+    <message>
+        <source>Open the guide again. It offers to go on or roll back.</source>
+        <translation>Öffnen Sie die Anleitung erneut. Dort können Sie fortfahren oder zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows what has changed so far, and how to try again or roll back.</source>
+        <translation>Wechseln Sie zu dem Fenster oder Terminal, in dem die Anleitung läuft. Dort sehen Sie, was sich bisher geändert hat und wie Sie es erneut versuchen oder zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Then the same for {nodes}.</source>
+        <translation>Danach dasselbe für {nodes}.</translation>
+    </message>
+    <message>
+        <source>Does {nodes} have the same shared files and limits as the other servers?</source>
+        <translation>Sind gemeinsame Dateien und Grenzen auf {nodes} dieselben wie auf den anderen Servern?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20446,6 +20807,18 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
         <translation>Der Datenträger ist voll. Der jüngste Verlauf ist daher noch nicht gespeichert und ginge verloren. Schaffen Sie zuerst Platz.</translation>
+    </message>
+    <message>
+        <source>Rollcall is running “%1”. If you close now, a command that is running finishes, but no further step begins. To go on later, open the cluster again, or run:</source>
+        <translation>Rollcall führt gerade „%1“ aus. Wenn Sie jetzt schließen, läuft ein laufender Befehl noch zu Ende, aber kein weiterer Schritt beginnt. Um später fortzufahren, öffnen Sie den Cluster erneut oder führen Sie Folgendes aus:</translation>
+    </message>
+    <message>
+        <source>Close the window</source>
+        <translation>Fenster schließen</translation>
+    </message>
+    <message>
+        <source>Close Window</source>
+        <translation>Fenster schließen</translation>
     </message>
 </context>
 <context>
@@ -22187,27 +22560,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Der Befehl ist kopiert.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Starten</translation>
-    </message>
-    <message>
         <source>&amp;Start</source>
         <translation>S&amp;tarten</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Warnungen</translation>
-    </message>
-    <message>
-        <source>Before the upgrade</source>
-        <translation>Vor dem Upgrade</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n task(s) are not ticked as done.</source>
-        <translation>
-            <numerusform>%n Aufgabe ist nicht als erledigt abgehakt.</numerusform>
-            <numerusform>%n Aufgaben sind nicht als erledigt abgehakt.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -22294,18 +22648,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Kein Schritt beginnt oder endet, bis Sie das Verfahren fortsetzen</translation>
     </message>
     <message>
-        <source>A&amp;bort…</source>
-        <translation>B&amp;eenden…</translation>
-    </message>
-    <message>
-        <source>End the procedure, and see what remains to be undone</source>
-        <translation>Das Verfahren beenden und sehen, was noch rückgängig zu machen ist</translation>
-    </message>
-    <message>
-        <source>&amp;Start…</source>
-        <translation>S&amp;tarten…</translation>
-    </message>
-    <message>
         <source>Close this report. The journal is kept.</source>
         <translation>Diesen Bericht schließen. Das Protokoll bleibt erhalten.</translation>
     </message>
@@ -22332,18 +22674,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>&amp;Resume</source>
         <translation>&amp;Fortsetzen</translation>
-    </message>
-    <message>
-        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
-        <translation>Der bisherige Bericht als HTML oder, wenn der Dateiname auf .json endet, als JSON</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>pausiert</translation>
-    </message>
-    <message>
-        <source>%1 left for the other nodes</source>
-        <translation>noch %1 für die anderen Knoten</translation>
     </message>
     <message>
         <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
@@ -22449,20 +22779,12 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Knoten im Betrieb: %1 von %2</translation>
     </message>
     <message>
-        <source>Back to the current step</source>
-        <translation>Zum aktuellen Schritt</translation>
-    </message>
-    <message>
         <source>On this computer</source>
         <translation>Auf diesem Rechner</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
         <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt die übrigen, und jeder darf bis zu %1 dauern.</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Schritte</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -22475,10 +22797,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>Der Tastendruck kam zu früh und wurde ignoriert. Warten Sie kurz und drücken Sie erneut.</translation>
-    </message>
-    <message>
-        <source>&amp;Start Upgrade…</source>
-        <translation>Upgrade s&amp;tarten…</translation>
     </message>
     <message>
         <source>&amp;Export Plan…</source>
@@ -22513,12 +22831,88 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ergebnis eines Probelaufs öffnen</translation>
     </message>
     <message>
-        <source>&amp;Start Anyway…</source>
-        <translation>Trotzdem s&amp;tarten…</translation>
-    </message>
-    <message>
         <source>Another procedure is under way. Finish or abort it first.</source>
         <translation>Ein anderes Verfahren läuft noch. Schließen Sie es zuerst ab oder beenden Sie es.</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it, then roll back.</source>
+        <translation>Ein Befehl läuft noch. Warten Sie ihn ab oder stoppen Sie ihn, und rollen Sie dann zurück.</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Frage</translation>
+    </message>
+    <message>
+        <source>&amp;Change</source>
+        <translation>&amp;Ändern</translation>
+    </message>
+    <message>
+        <source>Choose another version or procedure</source>
+        <translation>Eine andere Version oder ein anderes Verfahren wählen</translation>
+    </message>
+    <message>
+        <source>In short</source>
+        <translation>Kurz gesagt</translation>
+    </message>
+    <message>
+        <source>Try on a Copy…</source>
+        <translation>An einer Kopie erproben…</translation>
+    </message>
+    <message>
+        <source>Measure the migrations on a backup, away from production</source>
+        <translation>Die Migrationen an einer Sicherung messen, abseits der Produktion</translation>
+    </message>
+    <message>
+        <source>&amp;Step by Step</source>
+        <translation>Schri&amp;ttweise</translation>
+    </message>
+    <message>
+        <source>R&amp;un Anyway…</source>
+        <translation>Trotzdem a&amp;usführen…</translation>
+    </message>
+    <message>
+        <source>R&amp;un the Upgrade…</source>
+        <translation>Upgrade a&amp;usführen…</translation>
+    </message>
+    <message>
+        <source>R&amp;un…</source>
+        <translation>A&amp;usführen…</translation>
+    </message>
+    <message>
+        <source>Shows all commands, asks once, and then runs them</source>
+        <translation>Zeigt alle Befehle, fragt einmal und führt sie dann aus</translation>
+    </message>
+    <message>
+        <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
+        <translation>Um die Schritte auszuführen, braucht Rollcall ssh-Zugänge. Tragen Sie sie auf der Seite Einrichtung ein.</translation>
+    </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>Der Durchlauf wurde gestoppt. %1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>Der Durchlauf wartet auf Ihre Antwort.</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcall testet die Zugänge</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcall führt die Schritte aus und stoppt bei allem Unerwarteten</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>noch %1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1 (pausiert)</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Some conditions could not be checked.</source>
+        <translation>Abgeschlossen (%1). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
     </message>
 </context>
 <context>
@@ -22559,6 +22953,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Don&apos;t know</source>
         <translation>Weiß nicht</translation>
     </message>
+    <message>
+        <source>Quotation</source>
+        <translation>Auszug</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideSession</name>
@@ -22591,33 +22989,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Up and Down read line by line.</source>
         <translation>Mit Pfeil auf und Pfeil ab lesen Sie Zeile für Zeile.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideStepsModel</name>
-    <message>
-        <source>Prepare</source>
-        <translation>Vorbereitung</translation>
-    </message>
-    <message>
-        <source>Finish</source>
-        <translation>Abschluss</translation>
-    </message>
-    <message>
-        <source>Done, with an overridden condition</source>
-        <translation>Erledigt, mit übergangenem Prüfpunkt</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Erledigt</translation>
-    </message>
-    <message>
-        <source>Current step</source>
-        <translation>Aktueller Schritt</translation>
-    </message>
-    <message>
-        <source>To come</source>
-        <translation>Steht aus</translation>
     </message>
 </context>
 <context>

@@ -335,13 +335,6 @@
 <context>
     <name>rollcall::GuidePage</name>
     <message numerus="yes">
-        <source>%n task(s) are not ticked as done.</source>
-        <translation>
-            <numerusform>%n task is not ticked as done.</numerusform>
-            <numerusform>%n tasks are not ticked as done.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Complete at %1, with %n overridden condition(s).</source>
         <translation>
             <numerusform>Complete at %1, with one overridden condition.</numerusform>

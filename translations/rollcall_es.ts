@@ -2130,6 +2130,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Type %1 to start</source>
         <translation>Escriba %1 para empezar</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Sí</translation>
+    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3058,6 +3066,140 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>GuideOutlook</name>
+    <message>
+        <source>Docker Compose, container %1</source>
+        <translation>Docker Compose, contenedor %1</translation>
+    </message>
+    <message>
+        <source>Docker, container %1</source>
+        <translation>Docker, contenedor %1</translation>
+    </message>
+    <message>
+        <source>Debian package in %1</source>
+        <translation>Paquete Debian en %1</translation>
+    </message>
+    <message>
+        <source>Tarball in %1</source>
+        <translation>Archivo tar en %1</translation>
+    </message>
+    <message>
+        <source>%1 are free, and the program takes %2</source>
+        <translation>Hay %1 libres y el programa ocupa %2</translation>
+    </message>
+    <message>
+        <source>%1 are free</source>
+        <translation>Hay %1 libres</translation>
+    </message>
+    <message>
+        <source>Found on %1</source>
+        <translation>Detectado en %1</translation>
+    </message>
+    <message>
+        <source>Found on %1 nodes</source>
+        <translation>Detectado en %1 nodos</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Comprobar ahora</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>Instalado como</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de datos</translation>
+    </message>
+    <message>
+        <source>Room</source>
+        <translation>Espacio en disco</translation>
+    </message>
+    <message>
+        <source>Uploads</source>
+        <translation>Archivos subidos</translation>
+    </message>
+    <message>
+        <source>Not part of this backup. The upgrade does not touch them.</source>
+        <translation>No se incluyen en esta copia de seguridad. La actualización no los toca.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Qué va a pasar</translation>
+    </message>
+    <message>
+        <source>users are cut off</source>
+        <translation>usuarios sin servicio</translation>
+    </message>
+    <message>
+        <source>users keep working</source>
+        <translation>usuarios con servicio</translation>
+    </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>Solo se muestran los primeros %1 elementos.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideProgress</name>
+    <message>
+        <source>On %1.</source>
+        <translation>En la versión %1.</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>Hecho.</translation>
+    </message>
+    <message>
+        <source>Not begun</source>
+        <translation>Sin empezar</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 nodos</translation>
+    </message>
+    <message>
+        <source>Now, on %1</source>
+        <translation>Ahora, en %1</translation>
+    </message>
+    <message>
+        <source>The command printed:</source>
+        <translation>Salida del comando:</translation>
+    </message>
+    <message>
+        <source>What has changed so far</source>
+        <translation>Qué ha cambiado hasta ahora</translation>
+    </message>
+    <message>
+        <source>If you roll back now</source>
+        <translation>Si revierte ahora</translation>
+    </message>
+    <message>
+        <source>Two ways on</source>
+        <translation>Dos opciones</translation>
+    </message>
+    <message>
+        <source>Roll back.</source>
+        <translation>Revertir.</translation>
+    </message>
+    <message>
+        <source>Fix it and try again.</source>
+        <translation>Corregir el problema y reintentar.</translation>
+    </message>
+    <message>
+        <source>Users stay cut off meanwhile.</source>
+        <translation>Mientras tanto, los usuarios siguen sin servicio.</translation>
+    </message>
+    <message>
+        <source>Output and earlier commands</source>
+        <translation>Salida y comandos anteriores</translation>
+    </message>
+    <message>
+        <source>Later steps</source>
+        <translation>Pasos siguientes</translation>
+    </message>
+</context>
+<context>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
@@ -3168,16 +3310,36 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Confirmar «%1»</translation>
     </message>
     <message>
-        <source>Roll Back…</source>
-        <translation>Revertir…</translation>
-    </message>
-    <message>
         <source>The cause is fixed</source>
         <translation>La causa está corregida</translation>
     </message>
     <message>
         <source>Keep this version</source>
         <translation>Mantener esta versión</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Reintentar</translation>
+    </message>
+    <message>
+        <source>Go On</source>
+        <translation>Continuar</translation>
+    </message>
+    <message>
+        <source>Run the Remaining Steps…</source>
+        <translation>Ejecutar los pasos restantes…</translation>
+    </message>
+    <message>
+        <source>Go On Step by Step</source>
+        <translation>Continuar paso a paso</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportar…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Abortar…</translation>
     </message>
 </context>
 <context>
@@ -3226,40 +3388,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Usar en las comprobaciones</translation>
     </message>
     <message>
-        <source>Steps (%1)</source>
-        <translation>Pasos (%1)</translation>
-    </message>
-    <message>
         <source>Proven</source>
         <translation>Verificado</translation>
     </message>
     <message>
-        <source>Confirmed by %1, not proven</source>
-        <translation>Confirmado por %1, sin verificar</translation>
-    </message>
-    <message>
-        <source>Confirmed, not proven</source>
-        <translation>Confirmado, sin verificar</translation>
-    </message>
-    <message>
-        <source>Not yet</source>
-        <translation>Aún no</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Desconocido</translation>
-    </message>
-    <message>
         <source>Overridden by %1 at %2: %3</source>
         <translation>Omitido por %1 (%2): %3</translation>
-    </message>
-    <message>
-        <source>Conditions from earlier steps that no longer hold</source>
-        <translation>Condiciones de pasos anteriores que ya no se cumplen</translation>
-    </message>
-    <message>
-        <source>Done when</source>
-        <translation>Termina cuando</translation>
     </message>
     <message>
         <source>Expected: %1</source>
@@ -3370,16 +3504,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Comprobar los hosts por ssh</translation>
     </message>
     <message>
-        <source>Safe while</source>
-        <translation>Seguro mientras</translation>
-    </message>
-    <message>
         <source>This needs new output, or an override.</source>
         <translation>Hace falta una salida nueva, u omitirlo.</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>Pregunta</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -3448,10 +3574,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>No se pudo comprobar (%1)</translation>
     </message>
     <message>
-        <source>How this was proven</source>
-        <translation>Cómo se ha demostrado</translation>
-    </message>
-    <message>
         <source>How to undo this step</source>
         <translation>Cómo deshacer este paso</translation>
     </message>
@@ -3468,10 +3590,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Sin demostrar</translation>
     </message>
     <message>
-        <source>The cause is fixed</source>
-        <translation>La causa está corregida</translation>
-    </message>
-    <message>
         <source>%1, on %2</source>
         <translation>%1, en %2</translation>
     </message>
@@ -3482,14 +3600,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Open Result…</source>
         <translation>Abrir resultado…</translation>
-    </message>
-    <message>
-        <source>Try Again…</source>
-        <translation>Probar de nuevo…</translation>
-    </message>
-    <message>
-        <source>Try on a Copy…</source>
-        <translation>Probar en una copia…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
@@ -3508,16 +3618,40 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Bloquea</translation>
     </message>
     <message>
-        <source>Steps, and changes that may concern you · %1</source>
-        <translation>Pasos y cambios que pueden afectarle · %1</translation>
-    </message>
-    <message>
         <source>Changes that matter only to some sites (%1)</source>
         <translation>Cambios que solo afectan a algunas instalaciones (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
         <translation>De ello depende que se aplique un punto anterior.</translation>
+    </message>
+    <message>
+        <source>%1; %2 could not be made</source>
+        <translation>%1; %2 sin poder realizarse</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you · %1</source>
+        <translation>Cambios que pueden afectarle · %1</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>Todos los pasos y comandos (%1)</translation>
+    </message>
+    <message>
+        <source>Waiting for</source>
+        <translation>A la espera de</translation>
+    </message>
+    <message>
+        <source>Conditions that are met (%1)</source>
+        <translation>Condiciones cumplidas (%1)</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Comandos</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Sin comprobar, porque Rollcall no pudo verlo</translation>
     </message>
 </context>
 <context>
@@ -3634,50 +3768,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>%1 a %2</translation>
     </message>
     <message>
-        <source>Notes</source>
-        <translation>Notas</translation>
-    </message>
-    <message>
-        <source>Backup</source>
-        <translation>Copia</translation>
-    </message>
-    <message>
-        <source>Download</source>
-        <translation>Descargar</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Retirar</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Detener</translation>
-    </message>
-    <message>
-        <source>Install</source>
-        <translation>Instalar</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Iniciar</translation>
-    </message>
-    <message>
-        <source>Soak</source>
-        <translation>Observar</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Verificar</translation>
-    </message>
-    <message>
-        <source>Clean up</source>
-        <translation>Limpiar</translation>
-    </message>
-    <message>
-        <source>Schema</source>
-        <translation>Esquema</translation>
-    </message>
-    <message>
         <source>Database failover</source>
         <translation>Conmutación de la base de datos</translation>
     </message>
@@ -3690,68 +3780,32 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Reparación de la configuración</translation>
     </message>
     <message>
-        <source>Variables</source>
-        <translation>Variables</translation>
-    </message>
-    <message>
-        <source>Prepare</source>
-        <translation>Preparar</translation>
-    </message>
-    <message>
-        <source>Configure</source>
-        <translation>Configurar</translation>
-    </message>
-    <message>
         <source>All but one together, with downtime</source>
         <translation>Todos a la vez, menos uno, con interrupción</translation>
-    </message>
-    <message>
-        <source>Passwords</source>
-        <translation>Contraseñas</translation>
     </message>
     <message>
         <source>Patch or reboot</source>
         <translation>Parchear o reiniciar el host</translation>
     </message>
     <message>
-        <source>Change</source>
-        <translation>Cambiar</translation>
+        <source>Not now: %1</source>
+        <translation>Ahora no: %1</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>Deshacer</translation>
+        <source>Ready to upgrade to %1, with warnings</source>
+        <translation>Listo para actualizar a %1, con advertencias</translation>
     </message>
     <message>
-        <source>Reboot</source>
-        <translation>Reiniciar</translation>
+        <source>Ready to upgrade to %1</source>
+        <translation>Listo para actualizar a %1</translation>
     </message>
     <message>
-        <source>New boot</source>
-        <translation>Nuevo arranque</translation>
+        <source>Ready, with warnings: %1</source>
+        <translation>Listo, con advertencias: %1</translation>
     </message>
     <message>
-        <source>Migrations</source>
-        <translation>Migraciones</translation>
-    </message>
-    <message>
-        <source>Versions</source>
-        <translation>Versiones</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Ajustes</translation>
-    </message>
-    <message>
-        <source>Secrets</source>
-        <translation>Secretos</translation>
-    </message>
-    <message>
-        <source>Other hosts</source>
-        <translation>Otros hosts</translation>
-    </message>
-    <message>
-        <source>Rejoin</source>
-        <translation>Reincorporar</translation>
+        <source>Ready: %1</source>
+        <translation>Listo: %1</translation>
     </message>
 </context>
 <context>
@@ -9898,10 +9952,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>Todos los servidores lo aplican automáticamente. Cambian estos ajustes: {keys}.</translation>
     </message>
     <message>
-        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
-        <translation>¿La configuración, los archivos compartidos y los límites de {nodes} son iguales a los de los demás servidores?</translation>
-    </message>
-    <message>
         <source>Are the logs of all servers collected?</source>
         <translation>¿Se recopilaron los logs de todos los servidores?</translation>
     </message>
@@ -15273,10 +15323,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Tarda aproximadamente {value}.</translation>
     </message>
     <message>
-        <source>A large database takes longer.</source>
-        <translation>Una base de datos grande tarda más.</translation>
-    </message>
-    <message>
         <source>It is unknown whether it can be undone.</source>
         <translation>No se sabe si se puede deshacer.</translation>
     </message>
@@ -16835,30 +16881,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>No hay transacciones largas abiertas</translation>
     </message>
     <message>
-        <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation>Las migraciones tardaron {value} en la copia. El resto es una estimación: un minuto por paso, más el tiempo de observación.</translation>
-    </message>
-    <message>
-        <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation>Es una estimación: un minuto por paso, más el tiempo de observación.</translation>
-    </message>
-    <message>
-        <source>in all.</source>
-        <translation>en total.</translation>
-    </message>
-    <message>
-        <source>Cannot be undone</source>
-        <translation>No se puede deshacer</translation>
-    </message>
-    <message>
-        <source>Nothing to undo</source>
-        <translation>Nada que deshacer</translation>
-    </message>
-    <message>
-        <source>Can be undone</source>
-        <translation>Se puede deshacer</translation>
-    </message>
-    <message>
         <source>About {value}</source>
         <translation>Aprox. {value}</translation>
     </message>
@@ -16867,32 +16889,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Se desconoce</translation>
     </message>
     <message>
-        <source>Downtime</source>
-        <translation>Interrupción</translation>
-    </message>
-    <message>
-        <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation>Habrá una interrupción: todos los usuarios quedarán sin servicio durante aproximadamente {value}.</translation>
-    </message>
-    <message>
-        <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation>Son {value} de migraciones medidas, más un minuto por paso.</translation>
-    </message>
-    <message>
-        <source>That is a guess, and migrations come on top.</source>
-        <translation>Es una estimación, a la que se suman las migraciones.</translation>
-    </message>
-    <message>
-        <source>of downtime for all users.</source>
-        <translation>de interrupción para todos los usuarios.</translation>
-    </message>
-    <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
         <translation>En la copia no se vio ninguna migración que bloqueara lecturas o escrituras.</translation>
-    </message>
-    <message>
-        <source>Nothing blocked</source>
-        <translation>Sin bloqueos</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
@@ -16911,28 +16909,12 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>sin que los usuarios puedan escribir en {tables}.</translation>
     </message>
     <message>
-        <source>May interrupt users</source>
-        <translation>Posible interrupción</translation>
-    </message>
-    <message>
-        <source>No downtime</source>
-        <translation>Sin interrupción</translation>
-    </message>
-    <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
         <translation>Solo la copia de seguridad recupera el esquema anterior. En la prueba, restaurarla llevó {value}.</translation>
     </message>
     <message>
-        <source>Undoing needs the backup</source>
-        <translation>Deshacer exige restaurar</translation>
-    </message>
-    <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
         <translation>El esquema se puede revertir. Busque cambios irreversibles de datos en las notas de actualización.</translation>
-    </message>
-    <message>
-        <source>Can probably be undone</source>
-        <translation>Probablemente reversible</translation>
     </message>
     <message>
         <source>except for this:</source>
@@ -16965,10 +16947,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Not tried on a copy</source>
         <translation>Sin probar en una copia</translation>
-    </message>
-    <message>
-        <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation>Las respuestas anteriores son estimaciones. Una prueba mide las migraciones en una copia de seguridad, fuera de producción.</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
@@ -19299,6 +19277,389 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>{nodes} listened only on another address</source>
         <translation>{nodes} solo escuchaba en otra dirección</translation>
     </message>
+    <message>
+        <source>Users are cut off.</source>
+        <translation>Los usuarios están sin servicio.</translation>
+    </message>
+    <message>
+        <source>Not checked: Rollcall cannot see it, and {person} let the run go on without it.</source>
+        <translation>Sin comprobar: Rollcall no puede verlo y {person} permitió que la ejecución continuara sin comprobarlo.</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>un reinicio</translation>
+    </message>
+    <message>
+        <source>a backup</source>
+        <translation>una copia de seguridad</translation>
+    </message>
+    <message>
+        <source>a download</source>
+        <translation>una descarga</translation>
+    </message>
+    <message>
+        <source>a reboot</source>
+        <translation>un reinicio del host</translation>
+    </message>
+    <message>
+        <source>a copy of the database</source>
+        <translation>una copia de la base de datos</translation>
+    </message>
+    <message>
+        <source>your own work</source>
+        <translation>su propio trabajo</translation>
+    </message>
+    <message>
+        <source>a change of the pods</source>
+        <translation>un cambio de los pods</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, most of it the backup.</source>
+        <translation>Es lo que tardaron los pasos aquí la última vez, sobre todo por la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, plus soak time.</source>
+        <translation>Es lo que tardaron los pasos aquí la última vez, más el tiempo de observación.</translation>
+    </message>
+    <message>
+        <source>Not timed on this site yet: {steps}.</source>
+        <translation>Aún no se ha medido aquí: {steps}.</translation>
+    </message>
+    <message>
+        <source>It takes at least {value}.</source>
+        <translation>Tarda al menos {value}.</translation>
+    </message>
+    <message>
+        <source>At least {value}</source>
+        <translation>Al menos {value}</translation>
+    </message>
+    <message>
+        <source>Is not possible</source>
+        <translation>No es posible</translation>
+    </message>
+    <message>
+        <source>Is not needed</source>
+        <translation>No hace falta</translation>
+    </message>
+    <message>
+        <source>Works</source>
+        <translation>Es posible</translation>
+    </message>
+    <message>
+        <source>Migrations took {value} on the copy.</source>
+        <translation>Las migraciones tardaron {value} en la copia.</translation>
+    </message>
+    <message>
+        <source>Any migrations come on top.</source>
+        <translation>Si hay migraciones, su tiempo se suma.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Sí</translation>
+    </message>
+    <message>
+        <source>The last restart here took {value}.</source>
+        <translation>El último reinicio aquí tardó {value}.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not timed a restart here yet.</source>
+        <translation>Rollcall aún no ha medido ningún reinicio aquí.</translation>
+    </message>
+    <message>
+        <source>For one restart</source>
+        <translation>Durante un reinicio</translation>
+    </message>
+    <message>
+        <source>Not at all</source>
+        <translation>Ninguna</translation>
+    </message>
+    <message>
+        <source>Possibly</source>
+        <translation>Posible</translation>
+    </message>
+    <message>
+        <source>Needs the backup</source>
+        <translation>Exige restaurar la copia</translation>
+    </message>
+    <message>
+        <source>Probably works</source>
+        <translation>Probablemente posible</translation>
+    </message>
+    <message>
+        <source>Loses nothing</source>
+        <translation>Sin pérdidas</translation>
+    </message>
+    <message>
+        <source>Users are cut off</source>
+        <translation>Interrupción del servicio</translation>
+    </message>
+    <message>
+        <source>It takes</source>
+        <translation>Duración</translation>
+    </message>
+    <message>
+        <source>Going back</source>
+        <translation>Vuelta atrás</translation>
+    </message>
+    <message>
+        <source>The release data is {value} days old, so there may be newer versions.</source>
+        <translation>Los datos de versiones tienen {value} días, así que puede haber versiones más recientes.</translation>
+    </message>
+    <message>
+        <source>A trial measures the migrations on a backup, away from production.</source>
+        <translation>Una prueba mide las migraciones en una copia de seguridad, fuera de producción.</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Preparación</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>Cambio</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>Final</translation>
+    </message>
+    <message>
+        <source>Prove</source>
+        <translation>Verificación</translation>
+    </message>
+    <message>
+        <source>Conditions that could not be checked: {value}.</source>
+        <translation>Condiciones que no se pudieron comprobar: {value}.</translation>
+    </message>
+    <message>
+        <source>The commands of the step found nothing.</source>
+        <translation>Los comandos del paso no encontraron nada.</translation>
+    </message>
+    <message>
+        <source>Users have been cut off for {time}.</source>
+        <translation>Los usuarios llevan {time} sin servicio.</translation>
+    </message>
+    <message>
+        <source>It is not known whether users are served.</source>
+        <translation>No se sabe si los usuarios tienen servicio.</translation>
+    </message>
+    <message>
+        <source>Users are served by {nodes}.</source>
+        <translation>Los usuarios reciben servicio de {nodes}.</translation>
+    </message>
+    <message>
+        <source>Done: {step}.</source>
+        <translation>Hecho: {step}.</translation>
+    </message>
+    <message>
+        <source>Begun, but not finished: {step}.</source>
+        <translation>Empezado, pero sin terminar: {step}.</translation>
+    </message>
+    <message>
+        <source>Done: all steps for {nodes}.</source>
+        <translation>Hecho: todos los pasos de {nodes}.</translation>
+    </message>
+    <message>
+        <source>Nothing that users would notice.</source>
+        <translation>Nada que los usuarios puedan notar.</translation>
+    </message>
+    <message>
+        <source>A promotion cannot be undone. Finish the failover.</source>
+        <translation>Una promoción no se puede deshacer. Termine la conmutación.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo that users would notice.</source>
+        <translation>No hay nada que deshacer que los usuarios puedan notar.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} returns to {version}.</source>
+        <translation>
+            <numerusform>{nodes} vuelve a {version}.</numerusform>
+            <numerusform>{nodes} vuelven a {version}.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The steps so far are undone, the last one first.</source>
+        <translation>Se deshacen los pasos dados, empezando por el último.</translation>
+    </message>
+    <message>
+        <source>Users are cut off until that is done.</source>
+        <translation>Los usuarios quedan sin servicio hasta que termine.</translation>
+    </message>
+    <message>
+        <source>Users keep working.</source>
+        <translation>Los usuarios pueden seguir trabajando.</translation>
+    </message>
+    <message>
+        <source>Rollcall begins no further step until you say so.</source>
+        <translation>Rollcall no empezará ningún otro paso hasta que usted lo indique.</translation>
+    </message>
+    <message>
+        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <translation>Lo que detuvo la ejecución ya ha pasado. Rollcall continuará cuando usted lo indique.</translation>
+    </message>
+    <message>
+        <source>The step&apos;s commands have not all been run.</source>
+        <translation>No se han ejecutado todos los comandos del paso.</translation>
+    </message>
+    <message>
+        <source>This step needs you. The run goes on after it.</source>
+        <translation>Este paso requiere su intervención. Después, la ejecución continúa.</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover this step&apos;s commands.</source>
+        <translation>Su autorización no cubre los comandos de este paso.</translation>
+    </message>
+    <message>
+        <source>The run has not begun, because a login does not allow it.</source>
+        <translation>La ejecución no ha empezado porque uno de los accesos no lo permite.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {host}: {why}</source>
+        <translation>Rollcall no puede ejecutar comandos en {host}: {why}</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
+        <translation>sudo pide contraseña en {host}. Permita que {login} lo use sin ella (NOPASSWD) o vaya paso a paso.</translation>
+    </message>
+    <message>
+        <source>sudo does not work on {host}: {why}</source>
+        <translation>sudo no funciona en {host}: {why}</translation>
+    </message>
+    <message>
+        <source>First, to try the logins</source>
+        <translation>Primero, para probar los accesos</translation>
+    </message>
+    <message>
+        <source>On {host} (ssh {login}):</source>
+        <translation>En {host} (ssh {login}):</translation>
+    </message>
+    <message>
+        <source>The same commands as in step {number}.</source>
+        <translation>Los mismos comandos que en el paso {number}.</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>En este equipo:</translation>
+    </message>
+    <message>
+        <source>On {hosts}:</source>
+        <translation>En {hosts}:</translation>
+    </message>
+    <message>
+        <source>This is a rehearsal: the built-in cluster acts out each step, and none of these commands is run.</source>
+        <translation>Esto es un ensayo: el clúster integrado simula cada paso y no se ejecuta ninguno de estos comandos.</translation>
+    </message>
+    <message>
+        <source>Rollcall runs these commands and no others, each step as soon as it is safe. It stops at anything unexpected, and never retries or rolls back by itself.</source>
+        <translation>Rollcall ejecuta solo estos comandos, cada paso en cuanto es seguro. Se detiene ante cualquier imprevisto y nunca reintenta ni revierte por su cuenta.</translation>
+    </message>
+    <message>
+        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <translation>Si el cambio empeora el servicio, Rollcall aparta a los usuarios del nodo modificado cuando puede y se detiene.</translation>
+    </message>
+    <message>
+        <source>The run goes on without these checks if Rollcall cannot see them</source>
+        <translation>La ejecución continúa sin estas comprobaciones si Rollcall no puede hacerlas</translation>
+    </message>
+    <message>
+        <source>Stay close: the run waits for you at these steps</source>
+        <translation>No se aleje: la ejecución le espera en estos pasos</translation>
+    </message>
+    <message>
+        <source>It asks again before this step</source>
+        <translation>Rollcall vuelve a preguntar antes de este paso</translation>
+    </message>
+    <message>
+        <source>Only on a hold: {step}</source>
+        <translation>Solo si queda en espera: {step}</translation>
+    </message>
+    <message>
+        <source>There is still no answer from {nodes}.</source>
+        <translation>Sigue sin haber respuesta de {nodes}.</translation>
+    </message>
+    <message>
+        <source>the guide has stopped</source>
+        <translation>la guía se ha detenido</translation>
+    </message>
+    <message>
+        <source>a guided change had stopped</source>
+        <translation>un cambio guiado se había detenido</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {hosts}</source>
+        <translation>Rollcall no puede ejecutar comandos en {hosts}</translation>
+    </message>
+    <message>
+        <source>a step failed on {hosts}</source>
+        <translation>un paso falló en {hosts}</translation>
+    </message>
+    <message>
+        <source>{version} does not start on {hosts}</source>
+        <translation>{version} no arranca en {hosts}</translation>
+    </message>
+    <message>
+        <source>the server does not start on {hosts}</source>
+        <translation>el servidor no arranca en {hosts}</translation>
+    </message>
+    <message>
+        <source>it is not safe to go on</source>
+        <translation>no es seguro continuar</translation>
+    </message>
+    <message>
+        <source>a step takes too long</source>
+        <translation>un paso tarda demasiado</translation>
+    </message>
+    <message>
+        <source>a step takes too long on {hosts}</source>
+        <translation>un paso tarda demasiado en {hosts}</translation>
+    </message>
+    <message>
+        <source>the guide was closed halfway</source>
+        <translation>la guía se cerró a medias</translation>
+    </message>
+    <message>
+        <source>the guide needs your answer</source>
+        <translation>la guía necesita su respuesta</translation>
+    </message>
+    <message>
+        <source>the rollback is waiting: {why}</source>
+        <translation>la reversión está esperando: {why}</translation>
+    </message>
+    <message>
+        <source>the rollback has stopped: {why}</source>
+        <translation>la reversión se ha detenido: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade is waiting: {why}</source>
+        <translation>la actualización está esperando: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade has stopped: {why}</source>
+        <translation>la actualización se ha detenido: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work is waiting: {why}</source>
+        <translation>el trabajo planificado está esperando: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work has stopped: {why}</source>
+        <translation>el trabajo planificado se ha detenido: {why}</translation>
+    </message>
+    <message>
+        <source>Open the guide again. It offers to go on or roll back.</source>
+        <translation>Vuelva a abrir la guía. Le ofrecerá continuar o revertir.</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows what has changed so far, and how to try again or roll back.</source>
+        <translation>Vaya a la ventana o al terminal donde se ejecuta la guía. Allí verá qué ha cambiado hasta ahora y cómo reintentar o revertir.</translation>
+    </message>
+    <message>
+        <source>Then the same for {nodes}.</source>
+        <translation>Después, lo mismo para {nodes}.</translation>
+    </message>
+    <message>
+        <source>Does {nodes} have the same shared files and limits as the other servers?</source>
+        <translation>¿Los archivos compartidos y los límites de {nodes} son iguales a los de los demás servidores?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20446,6 +20807,18 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
         <translation>El disco está lleno, así que el historial más reciente aún no se ha guardado y se perdería. Libere espacio primero.</translation>
+    </message>
+    <message>
+        <source>Rollcall is running “%1”. If you close now, a command that is running finishes, but no further step begins. To go on later, open the cluster again, or run:</source>
+        <translation>Rollcall está ejecutando «%1». Si cierra ahora, el comando en curso terminará, pero no empezará ningún otro paso. Para continuar más tarde, vuelva a abrir el clúster o ejecute:</translation>
+    </message>
+    <message>
+        <source>Close the window</source>
+        <translation>Cerrar la ventana</translation>
+    </message>
+    <message>
+        <source>Close Window</source>
+        <translation>Cerrar ventana</translation>
     </message>
 </context>
 <context>
@@ -22187,27 +22560,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Comando copiado.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Iniciar</translation>
-    </message>
-    <message>
         <source>&amp;Start</source>
         <translation>&amp;Iniciar</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Advertencias</translation>
-    </message>
-    <message>
-        <source>Before the upgrade</source>
-        <translation>Antes de actualizar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n task(s) are not ticked as done.</source>
-        <translation>
-            <numerusform>%n tarea no está marcada como hecha.</numerusform>
-            <numerusform>%n tareas no están marcadas como hechas.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -22298,18 +22652,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Ningún paso empieza ni termina hasta que reanude</translation>
     </message>
     <message>
-        <source>A&amp;bort…</source>
-        <translation>A&amp;bortar…</translation>
-    </message>
-    <message>
-        <source>End the procedure, and see what remains to be undone</source>
-        <translation>Terminar el procedimiento y ver qué queda por deshacer</translation>
-    </message>
-    <message>
-        <source>&amp;Start…</source>
-        <translation>&amp;Iniciar…</translation>
-    </message>
-    <message>
         <source>Close this report. The journal is kept.</source>
         <translation>Cerrar este informe. El diario se conserva.</translation>
     </message>
@@ -22336,18 +22678,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>&amp;Resume</source>
         <translation>&amp;Reanudar</translation>
-    </message>
-    <message>
-        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
-        <translation>El informe hasta ahora en HTML, o en JSON si el nombre del archivo termina en .json</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>en pausa</translation>
-    </message>
-    <message>
-        <source>%1 left for the other nodes</source>
-        <translation>tiempo restante para los demás nodos: %1</translation>
     </message>
     <message>
         <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
@@ -22449,20 +22779,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>nodos en servicio: %1 de %2</translation>
     </message>
     <message>
-        <source>Back to the current step</source>
-        <translation>Volver al paso actual</translation>
-    </message>
-    <message>
         <source>On this computer</source>
         <translation>En este equipo</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
         <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto, y cada uno puede tardar hasta %1.</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Pasos</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -22475,10 +22797,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>La tecla se pulsó demasiado pronto y se ignoró. Espere un momento y vuelva a pulsarla.</translation>
-    </message>
-    <message>
-        <source>&amp;Start Upgrade…</source>
-        <translation>&amp;Iniciar actualización…</translation>
     </message>
     <message>
         <source>&amp;Export Plan…</source>
@@ -22513,12 +22831,88 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Abrir el resultado de una prueba</translation>
     </message>
     <message>
-        <source>&amp;Start Anyway…</source>
+        <source>Another procedure is under way. Finish or abort it first.</source>
+        <translation>Hay otro procedimiento en curso. Termínelo o abórtelo primero.</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it, then roll back.</source>
+        <translation>Aún hay un comando en ejecución. Espere a que termine o deténgalo, y luego revierta.</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Pregunta</translation>
+    </message>
+    <message>
+        <source>&amp;Change</source>
+        <translation>Cam&amp;biar</translation>
+    </message>
+    <message>
+        <source>Choose another version or procedure</source>
+        <translation>Elegir otra versión u otro procedimiento</translation>
+    </message>
+    <message>
+        <source>In short</source>
+        <translation>En resumen</translation>
+    </message>
+    <message>
+        <source>Try on a Copy…</source>
+        <translation>Probar en una copia…</translation>
+    </message>
+    <message>
+        <source>Measure the migrations on a backup, away from production</source>
+        <translation>Medir las migraciones en una copia de seguridad, fuera de producción</translation>
+    </message>
+    <message>
+        <source>&amp;Step by Step</source>
+        <translation>&amp;Guiar paso a paso</translation>
+    </message>
+    <message>
+        <source>R&amp;un Anyway…</source>
         <translation>&amp;Iniciar de todos modos…</translation>
     </message>
     <message>
-        <source>Another procedure is under way. Finish or abort it first.</source>
-        <translation>Hay otro procedimiento en curso. Termínelo o abórtelo primero.</translation>
+        <source>R&amp;un the Upgrade…</source>
+        <translation>&amp;Iniciar actualización…</translation>
+    </message>
+    <message>
+        <source>R&amp;un…</source>
+        <translation>&amp;Iniciar…</translation>
+    </message>
+    <message>
+        <source>Shows all commands, asks once, and then runs them</source>
+        <translation>Muestra todos los comandos, pregunta una vez y luego los ejecuta</translation>
+    </message>
+    <message>
+        <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
+        <translation>Para ejecutar los pasos, Rollcall necesita accesos ssh. Añádalos en la página Accesos.</translation>
+    </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>La ejecución se ha detenido. %1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>La ejecución espera su respuesta.</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcall está probando los accesos</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcall está ejecutando los pasos y se detiene ante cualquier imprevisto</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>tiempo restante: %1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1 (en pausa)</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Some conditions could not be checked.</source>
+        <translation>Completado (%1). Algunas condiciones no se pudieron comprobar.</translation>
     </message>
 </context>
 <context>
@@ -22559,6 +22953,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Don&apos;t know</source>
         <translation>No lo sé</translation>
     </message>
+    <message>
+        <source>Quotation</source>
+        <translation>Extracto</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideSession</name>
@@ -22591,33 +22989,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Up and Down read line by line.</source>
         <translation>Las flechas arriba y abajo leen línea por línea.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideStepsModel</name>
-    <message>
-        <source>Prepare</source>
-        <translation>Preparación</translation>
-    </message>
-    <message>
-        <source>Finish</source>
-        <translation>Final</translation>
-    </message>
-    <message>
-        <source>Done, with an overridden condition</source>
-        <translation>Hecho, con una condición omitida</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Hecho</translation>
-    </message>
-    <message>
-        <source>Current step</source>
-        <translation>Paso actual</translation>
-    </message>
-    <message>
-        <source>To come</source>
-        <translation>Pendiente</translation>
     </message>
 </context>
 <context>

@@ -2130,6 +2130,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Type %1 to start</source>
         <translation>Saisissez %1 pour démarrer</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Oui</translation>
+    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3058,6 +3066,140 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>GuideOutlook</name>
+    <message>
+        <source>Docker Compose, container %1</source>
+        <translation>Docker Compose, conteneur %1</translation>
+    </message>
+    <message>
+        <source>Docker, container %1</source>
+        <translation>Docker, conteneur %1</translation>
+    </message>
+    <message>
+        <source>Debian package in %1</source>
+        <translation>Paquet Debian dans %1</translation>
+    </message>
+    <message>
+        <source>Tarball in %1</source>
+        <translation>Archive tar dans %1</translation>
+    </message>
+    <message>
+        <source>%1 are free, and the program takes %2</source>
+        <translation>%1 libres, le programme occupe %2</translation>
+    </message>
+    <message>
+        <source>%1 are free</source>
+        <translation>%1 libres</translation>
+    </message>
+    <message>
+        <source>Found on %1</source>
+        <translation>Constaté sur %1</translation>
+    </message>
+    <message>
+        <source>Found on %1 nodes</source>
+        <translation>Constaté sur %1 nœuds</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Vérifier maintenant</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>Type d’installation</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de données</translation>
+    </message>
+    <message>
+        <source>Room</source>
+        <translation>Espace disque</translation>
+    </message>
+    <message>
+        <source>Uploads</source>
+        <translation>Fichiers envoyés</translation>
+    </message>
+    <message>
+        <source>Not part of this backup. The upgrade does not touch them.</source>
+        <translation>Non inclus dans cette sauvegarde. La mise à niveau n’y touche pas.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Ce qui va se passer</translation>
+    </message>
+    <message>
+        <source>users are cut off</source>
+        <translation>service interrompu</translation>
+    </message>
+    <message>
+        <source>users keep working</source>
+        <translation>service assuré</translation>
+    </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>La liste est limitée aux %1 premiers éléments.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideProgress</name>
+    <message>
+        <source>On %1.</source>
+        <translation>En version %1.</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>Terminé.</translation>
+    </message>
+    <message>
+        <source>Not begun</source>
+        <translation>Pas commencé</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 nœuds</translation>
+    </message>
+    <message>
+        <source>Now, on %1</source>
+        <translation>En cours sur %1</translation>
+    </message>
+    <message>
+        <source>The command printed:</source>
+        <translation>La commande a affiché&#xa0;:</translation>
+    </message>
+    <message>
+        <source>What has changed so far</source>
+        <translation>Ce qui a changé jusqu’ici</translation>
+    </message>
+    <message>
+        <source>If you roll back now</source>
+        <translation>Si vous revenez en arrière maintenant</translation>
+    </message>
+    <message>
+        <source>Two ways on</source>
+        <translation>Deux possibilités</translation>
+    </message>
+    <message>
+        <source>Roll back.</source>
+        <translation>Revenir en arrière.</translation>
+    </message>
+    <message>
+        <source>Fix it and try again.</source>
+        <translation>Corriger le problème et réessayer.</translation>
+    </message>
+    <message>
+        <source>Users stay cut off meanwhile.</source>
+        <translation>Le service reste interrompu pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>Output and earlier commands</source>
+        <translation>Sortie et commandes précédentes</translation>
+    </message>
+    <message>
+        <source>Later steps</source>
+        <translation>Étapes suivantes</translation>
+    </message>
+</context>
+<context>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
@@ -3168,16 +3310,36 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Confirmer «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
-        <source>Roll Back…</source>
-        <translation>Revenir en arrière…</translation>
-    </message>
-    <message>
         <source>The cause is fixed</source>
         <translation>La cause est corrigée</translation>
     </message>
     <message>
         <source>Keep this version</source>
         <translation>Garder cette version</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Réessayer</translation>
+    </message>
+    <message>
+        <source>Go On</source>
+        <translation>Continuer</translation>
+    </message>
+    <message>
+        <source>Run the Remaining Steps…</source>
+        <translation>Exécuter les étapes restantes…</translation>
+    </message>
+    <message>
+        <source>Go On Step by Step</source>
+        <translation>Continuer étape par étape</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exporter…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Abandonner…</translation>
     </message>
 </context>
 <context>
@@ -3226,40 +3388,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Utiliser pour les contrôles</translation>
     </message>
     <message>
-        <source>Steps (%1)</source>
-        <translation>Étapes (%1)</translation>
-    </message>
-    <message>
         <source>Proven</source>
         <translation>Prouvé</translation>
     </message>
     <message>
-        <source>Confirmed by %1, not proven</source>
-        <translation>Confirmé par %1, non prouvé</translation>
-    </message>
-    <message>
-        <source>Confirmed, not proven</source>
-        <translation>Confirmé, non prouvé</translation>
-    </message>
-    <message>
-        <source>Not yet</source>
-        <translation>Pas encore</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Inconnu</translation>
-    </message>
-    <message>
         <source>Overridden by %1 at %2: %3</source>
         <translation>Forcé par %1 (%2)&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>Conditions from earlier steps that no longer hold</source>
-        <translation>Conditions d’étapes précédentes qui ne sont plus remplies</translation>
-    </message>
-    <message>
-        <source>Done when</source>
-        <translation>Conditions de fin</translation>
     </message>
     <message>
         <source>Expected: %1</source>
@@ -3370,16 +3504,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Vérifier les hôtes par ssh</translation>
     </message>
     <message>
-        <source>Safe while</source>
-        <translation>Sûr tant que</translation>
-    </message>
-    <message>
         <source>This needs new output, or an override.</source>
         <translation>Il faut une nouvelle sortie, ou passer outre.</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>Question</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -3448,10 +3574,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Impossible à vérifier (%1)</translation>
     </message>
     <message>
-        <source>How this was proven</source>
-        <translation>Comment cela a été prouvé</translation>
-    </message>
-    <message>
         <source>How to undo this step</source>
         <translation>Comment annuler cette étape</translation>
     </message>
@@ -3468,10 +3590,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Non prouvé</translation>
     </message>
     <message>
-        <source>The cause is fixed</source>
-        <translation>La cause est corrigée</translation>
-    </message>
-    <message>
         <source>%1, on %2</source>
         <translation>%1, sur %2</translation>
     </message>
@@ -3482,14 +3600,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Open Result…</source>
         <translation>Ouvrir un résultat…</translation>
-    </message>
-    <message>
-        <source>Try Again…</source>
-        <translation>Réessayer…</translation>
-    </message>
-    <message>
-        <source>Try on a Copy…</source>
-        <translation>Essayer sur une copie…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
@@ -3508,16 +3618,40 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Bloque</translation>
     </message>
     <message>
-        <source>Steps, and changes that may concern you · %1</source>
-        <translation>Étapes et changements pouvant vous concerner · %1</translation>
-    </message>
-    <message>
         <source>Changes that matter only to some sites (%1)</source>
         <translation>Changements qui ne concernent que certains sites (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
         <translation>La réponse détermine si un point ci-dessus s’applique.</translation>
+    </message>
+    <message>
+        <source>%1; %2 could not be made</source>
+        <translation>%1&#xa0;; non effectuées&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you · %1</source>
+        <translation>Changements pouvant vous concerner · %1</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>Toutes les étapes et commandes (%1)</translation>
+    </message>
+    <message>
+        <source>Waiting for</source>
+        <translation>En attente de</translation>
+    </message>
+    <message>
+        <source>Conditions that are met (%1)</source>
+        <translation>Conditions remplies (%1)</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Commandes</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Non vérifié, car Rollcall ne pouvait pas le voir</translation>
     </message>
 </context>
 <context>
@@ -3634,50 +3768,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>%1 à %2</translation>
     </message>
     <message>
-        <source>Notes</source>
-        <translation>Notes</translation>
-    </message>
-    <message>
-        <source>Backup</source>
-        <translation>Sauvegarder</translation>
-    </message>
-    <message>
-        <source>Download</source>
-        <translation>Télécharger</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Retirer</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Arrêter</translation>
-    </message>
-    <message>
-        <source>Install</source>
-        <translation>Installer</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Démarrer</translation>
-    </message>
-    <message>
-        <source>Soak</source>
-        <translation>Observer</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Vérifier</translation>
-    </message>
-    <message>
-        <source>Clean up</source>
-        <translation>Nettoyer</translation>
-    </message>
-    <message>
-        <source>Schema</source>
-        <translation>Schéma</translation>
-    </message>
-    <message>
         <source>Database failover</source>
         <translation>Bascule de la base</translation>
     </message>
@@ -3690,68 +3780,32 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Réparation de la configuration</translation>
     </message>
     <message>
-        <source>Variables</source>
-        <translation>Variables</translation>
-    </message>
-    <message>
-        <source>Prepare</source>
-        <translation>Préparation</translation>
-    </message>
-    <message>
-        <source>Configure</source>
-        <translation>Configuration</translation>
-    </message>
-    <message>
         <source>All but one together, with downtime</source>
         <translation>Tous ensemble, sauf un, avec interruption</translation>
-    </message>
-    <message>
-        <source>Passwords</source>
-        <translation>Mots de passe</translation>
     </message>
     <message>
         <source>Patch or reboot</source>
         <translation>Correctifs ou redémarrage de l’hôte</translation>
     </message>
     <message>
-        <source>Change</source>
-        <translation>Modifier</translation>
+        <source>Not now: %1</source>
+        <translation>Pas maintenant&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>Annuler</translation>
+        <source>Ready to upgrade to %1, with warnings</source>
+        <translation>Prêt pour la mise à niveau vers %1, avec des avertissements</translation>
     </message>
     <message>
-        <source>Reboot</source>
-        <translation>Redémarrer</translation>
+        <source>Ready to upgrade to %1</source>
+        <translation>Prêt pour la mise à niveau vers %1</translation>
     </message>
     <message>
-        <source>New boot</source>
-        <translation>Nouveau démarrage</translation>
+        <source>Ready, with warnings: %1</source>
+        <translation>Prêt, avec des avertissements&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Migrations</source>
-        <translation>Migrations</translation>
-    </message>
-    <message>
-        <source>Versions</source>
-        <translation>Versions</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Paramètres</translation>
-    </message>
-    <message>
-        <source>Secrets</source>
-        <translation>Secrets</translation>
-    </message>
-    <message>
-        <source>Other hosts</source>
-        <translation>Autres hôtes</translation>
-    </message>
-    <message>
-        <source>Rejoin</source>
-        <translation>Réintégrer</translation>
+        <source>Ready: %1</source>
+        <translation>Prêt&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -9898,10 +9952,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>Tous les serveurs suivent automatiquement. Paramètres modifiés&#xa0;: {keys}.</translation>
     </message>
     <message>
-        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
-        <translation>La configuration, les fichiers partagés et les limites sont-ils les mêmes sur {nodes} que sur les autres serveurs&#xa0;?</translation>
-    </message>
-    <message>
         <source>Are the logs of all servers collected?</source>
         <translation>Les logs de tous les serveurs ont-ils été collectés&#xa0;?</translation>
     </message>
@@ -15273,10 +15323,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Comptez environ {value}.</translation>
     </message>
     <message>
-        <source>A large database takes longer.</source>
-        <translation>Une grande base demande plus de temps.</translation>
-    </message>
-    <message>
         <source>It is unknown whether it can be undone.</source>
         <translation>On ne sait pas si un retour en arrière est possible.</translation>
     </message>
@@ -16835,30 +16881,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Aucune transaction longue n’est ouverte</translation>
     </message>
     <message>
-        <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation>Les migrations ont pris {value} sur la copie. Le reste est estimé&#xa0;: une minute par étape, plus le temps d’observation.</translation>
-    </message>
-    <message>
-        <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation>C’est une estimation&#xa0;: une minute par étape, plus le temps d’observation.</translation>
-    </message>
-    <message>
-        <source>in all.</source>
-        <translation>au total.</translation>
-    </message>
-    <message>
-        <source>Cannot be undone</source>
-        <translation>Irréversible</translation>
-    </message>
-    <message>
-        <source>Nothing to undo</source>
-        <translation>Rien à annuler</translation>
-    </message>
-    <message>
-        <source>Can be undone</source>
-        <translation>Réversible</translation>
-    </message>
-    <message>
         <source>About {value}</source>
         <translation>Environ {value}</translation>
     </message>
@@ -16867,32 +16889,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Inconnu</translation>
     </message>
     <message>
-        <source>Downtime</source>
-        <translation>Interruption</translation>
-    </message>
-    <message>
-        <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation>Il y aura une interruption&#xa0;: tous les utilisateurs seront coupés pendant environ {value}.</translation>
-    </message>
-    <message>
-        <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation>Soit {value} de migrations mesurées, plus une minute par étape.</translation>
-    </message>
-    <message>
-        <source>That is a guess, and migrations come on top.</source>
-        <translation>C’est une estimation, à laquelle s’ajoutent les migrations.</translation>
-    </message>
-    <message>
-        <source>of downtime for all users.</source>
-        <translation>d’interruption pour tous les utilisateurs.</translation>
-    </message>
-    <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
         <translation>Sur la copie, aucun blocage des lectures ou des écritures par une migration n’a été observé.</translation>
-    </message>
-    <message>
-        <source>Nothing blocked</source>
-        <translation>Aucun blocage</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
@@ -16911,28 +16909,12 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>sans que les utilisateurs puissent écrire dans {tables}.</translation>
     </message>
     <message>
-        <source>May interrupt users</source>
-        <translation>Interruption possible</translation>
-    </message>
-    <message>
-        <source>No downtime</source>
-        <translation>Sans interruption</translation>
-    </message>
-    <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
         <translation>Seule la sauvegarde rétablit l’ancien schéma. Sa restauration a pris {value} sur la copie.</translation>
     </message>
     <message>
-        <source>Undoing needs the backup</source>
-        <translation>Annuler exige la sauvegarde</translation>
-    </message>
-    <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
         <translation>Le schéma peut être rétabli. Cherchez les modifications irréversibles des données dans les notes de mise à niveau.</translation>
-    </message>
-    <message>
-        <source>Can probably be undone</source>
-        <translation>Probablement réversible</translation>
     </message>
     <message>
         <source>except for this:</source>
@@ -16965,10 +16947,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Not tried on a copy</source>
         <translation>Non essayé sur une copie</translation>
-    </message>
-    <message>
-        <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation>Les réponses ci-dessus sont des estimations. Un essai mesure les migrations sur une sauvegarde, hors production.</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
@@ -19299,6 +19277,389 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>{nodes} listened only on another address</source>
         <translation>{nodes} n’écoutait que sur une autre adresse</translation>
     </message>
+    <message>
+        <source>Users are cut off.</source>
+        <translation>Le service est interrompu.</translation>
+    </message>
+    <message>
+        <source>Not checked: Rollcall cannot see it, and {person} let the run go on without it.</source>
+        <translation>Non vérifié&#xa0;: Rollcall ne peut pas le voir, et {person} a laissé l’exécution continuer sans cette vérification.</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>un redémarrage</translation>
+    </message>
+    <message>
+        <source>a backup</source>
+        <translation>une sauvegarde</translation>
+    </message>
+    <message>
+        <source>a download</source>
+        <translation>un téléchargement</translation>
+    </message>
+    <message>
+        <source>a reboot</source>
+        <translation>un redémarrage de l’hôte</translation>
+    </message>
+    <message>
+        <source>a copy of the database</source>
+        <translation>une copie de la base</translation>
+    </message>
+    <message>
+        <source>your own work</source>
+        <translation>votre propre intervention</translation>
+    </message>
+    <message>
+        <source>a change of the pods</source>
+        <translation>une modification des pods</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, most of it the backup.</source>
+        <translation>C’est le temps que ces étapes ont pris ici la dernière fois, surtout pour la sauvegarde.</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, plus soak time.</source>
+        <translation>C’est le temps que ces étapes ont pris ici la dernière fois, plus le temps d’observation.</translation>
+    </message>
+    <message>
+        <source>Not timed on this site yet: {steps}.</source>
+        <translation>Durée pas encore mesurée ici&#xa0;: {steps}.</translation>
+    </message>
+    <message>
+        <source>It takes at least {value}.</source>
+        <translation>Comptez au moins {value}.</translation>
+    </message>
+    <message>
+        <source>At least {value}</source>
+        <translation>Au moins {value}</translation>
+    </message>
+    <message>
+        <source>Is not possible</source>
+        <translation>Impossible</translation>
+    </message>
+    <message>
+        <source>Is not needed</source>
+        <translation>Pas nécessaire</translation>
+    </message>
+    <message>
+        <source>Works</source>
+        <translation>Possible</translation>
+    </message>
+    <message>
+        <source>Migrations took {value} on the copy.</source>
+        <translation>Les migrations ont pris {value} sur la copie.</translation>
+    </message>
+    <message>
+        <source>Any migrations come on top.</source>
+        <translation>Les éventuelles migrations s’y ajoutent.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Oui</translation>
+    </message>
+    <message>
+        <source>The last restart here took {value}.</source>
+        <translation>Le dernier redémarrage a pris {value} ici.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not timed a restart here yet.</source>
+        <translation>Rollcall n’a pas encore mesuré de redémarrage ici.</translation>
+    </message>
+    <message>
+        <source>For one restart</source>
+        <translation>Le temps d’un redémarrage</translation>
+    </message>
+    <message>
+        <source>Not at all</source>
+        <translation>Aucune</translation>
+    </message>
+    <message>
+        <source>Possibly</source>
+        <translation>Possible</translation>
+    </message>
+    <message>
+        <source>Needs the backup</source>
+        <translation>Exige la sauvegarde</translation>
+    </message>
+    <message>
+        <source>Probably works</source>
+        <translation>Probablement possible</translation>
+    </message>
+    <message>
+        <source>Loses nothing</source>
+        <translation>Sans perte</translation>
+    </message>
+    <message>
+        <source>Users are cut off</source>
+        <translation>Interruption du service</translation>
+    </message>
+    <message>
+        <source>It takes</source>
+        <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Going back</source>
+        <translation>Retour arrière</translation>
+    </message>
+    <message>
+        <source>The release data is {value} days old, so there may be newer versions.</source>
+        <translation>Les données de version datent de {value} jours&#xa0;; il peut donc exister des versions plus récentes.</translation>
+    </message>
+    <message>
+        <source>A trial measures the migrations on a backup, away from production.</source>
+        <translation>Un essai mesure les migrations sur une sauvegarde, à l’écart de la production.</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Préparation</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>Bascule</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>Fin</translation>
+    </message>
+    <message>
+        <source>Prove</source>
+        <translation>Vérification</translation>
+    </message>
+    <message>
+        <source>Conditions that could not be checked: {value}.</source>
+        <translation>Conditions qui n’ont pas pu être vérifiées&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>The commands of the step found nothing.</source>
+        <translation>Les commandes de l’étape n’ont rien trouvé.</translation>
+    </message>
+    <message>
+        <source>Users have been cut off for {time}.</source>
+        <translation>Le service est interrompu depuis {time}.</translation>
+    </message>
+    <message>
+        <source>It is not known whether users are served.</source>
+        <translation>On ne sait pas si le service est assuré.</translation>
+    </message>
+    <message>
+        <source>Users are served by {nodes}.</source>
+        <translation>Le service est assuré par {nodes}.</translation>
+    </message>
+    <message>
+        <source>Done: {step}.</source>
+        <translation>Terminé&#xa0;: {step}.</translation>
+    </message>
+    <message>
+        <source>Begun, but not finished: {step}.</source>
+        <translation>Commencé, mais pas terminé&#xa0;: {step}.</translation>
+    </message>
+    <message>
+        <source>Done: all steps for {nodes}.</source>
+        <translation>Terminé&#xa0;: toutes les étapes pour {nodes}.</translation>
+    </message>
+    <message>
+        <source>Nothing that users would notice.</source>
+        <translation>Rien de visible pour les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>A promotion cannot be undone. Finish the failover.</source>
+        <translation>Une promotion est irréversible. Terminez le basculement.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo that users would notice.</source>
+        <translation>Il n’y a rien à annuler qui soit visible pour les utilisateurs.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} returns to {version}.</source>
+        <translation>
+            <numerusform>{nodes} revient à la version {version}.</numerusform>
+            <numerusform>{nodes} reviennent à la version {version}.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The steps so far are undone, the last one first.</source>
+        <translation>Les étapes déjà faites sont annulées, en commençant par la dernière.</translation>
+    </message>
+    <message>
+        <source>Users are cut off until that is done.</source>
+        <translation>Le service est interrompu jusqu’à la fin de l’opération.</translation>
+    </message>
+    <message>
+        <source>Users keep working.</source>
+        <translation>Les utilisateurs peuvent continuer à travailler.</translation>
+    </message>
+    <message>
+        <source>Rollcall begins no further step until you say so.</source>
+        <translation>Rollcall ne commence aucune autre étape sans votre accord.</translation>
+    </message>
+    <message>
+        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <translation>La cause de l’arrêt a disparu. Rollcall continuera dès que vous le demanderez.</translation>
+    </message>
+    <message>
+        <source>The step&apos;s commands have not all been run.</source>
+        <translation>Les commandes de l’étape n’ont pas toutes été exécutées.</translation>
+    </message>
+    <message>
+        <source>This step needs you. The run goes on after it.</source>
+        <translation>Cette étape demande votre intervention. L’exécution reprendra ensuite.</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover this step&apos;s commands.</source>
+        <translation>Votre accord ne couvre pas les commandes de cette étape.</translation>
+    </message>
+    <message>
+        <source>The run has not begun, because a login does not allow it.</source>
+        <translation>L’exécution n’a pas commencé, car l’un des accès ne le permet pas.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {host}: {why}</source>
+        <translation>Rollcall ne peut pas exécuter de commandes sur {host}&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
+        <translation>sudo demande un mot de passe sur {host}. Autorisez {login} à l’utiliser sans mot de passe (NOPASSWD), ou procédez étape par étape.</translation>
+    </message>
+    <message>
+        <source>sudo does not work on {host}: {why}</source>
+        <translation>sudo ne fonctionne pas sur {host}&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>First, to try the logins</source>
+        <translation>D’abord, pour tester les accès</translation>
+    </message>
+    <message>
+        <source>On {host} (ssh {login}):</source>
+        <translation>Sur {host} (ssh {login})&#xa0;:</translation>
+    </message>
+    <message>
+        <source>The same commands as in step {number}.</source>
+        <translation>Les mêmes commandes qu’à l’étape {number}.</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>Sur cet ordinateur&#xa0;:</translation>
+    </message>
+    <message>
+        <source>On {hosts}:</source>
+        <translation>Sur {hosts}&#xa0;:</translation>
+    </message>
+    <message>
+        <source>This is a rehearsal: the built-in cluster acts out each step, and none of these commands is run.</source>
+        <translation>Ceci est une simulation&#xa0;: le cluster intégré joue chaque étape, et aucune de ces commandes n’est exécutée.</translation>
+    </message>
+    <message>
+        <source>Rollcall runs these commands and no others, each step as soon as it is safe. It stops at anything unexpected, and never retries or rolls back by itself.</source>
+        <translation>Rollcall exécute ces commandes et aucune autre, et lance chaque étape dès qu’elle est sans risque. Il s’arrête au moindre imprévu, et ne réessaie ni ne revient jamais en arrière de lui-même.</translation>
+    </message>
+    <message>
+        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <translation>Si le changement dégrade le service, Rollcall écarte si possible les utilisateurs du nœud modifié, puis s’arrête.</translation>
+    </message>
+    <message>
+        <source>The run goes on without these checks if Rollcall cannot see them</source>
+        <translation>L’exécution continue sans ces vérifications si Rollcall ne peut pas les faire</translation>
+    </message>
+    <message>
+        <source>Stay close: the run waits for you at these steps</source>
+        <translation>Restez à proximité&#xa0;: l’exécution vous attend à ces étapes</translation>
+    </message>
+    <message>
+        <source>It asks again before this step</source>
+        <translation>Rollcall redemande votre accord avant cette étape</translation>
+    </message>
+    <message>
+        <source>Only on a hold: {step}</source>
+        <translation>Seulement en cas de mise en suspens&#xa0;: {step}</translation>
+    </message>
+    <message>
+        <source>There is still no answer from {nodes}.</source>
+        <translation>Toujours aucune réponse de {nodes}.</translation>
+    </message>
+    <message>
+        <source>the guide has stopped</source>
+        <translation>le guide s’est arrêté</translation>
+    </message>
+    <message>
+        <source>a guided change had stopped</source>
+        <translation>un changement guidé s’était arrêté</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {hosts}</source>
+        <translation>Rollcall ne peut pas exécuter de commandes sur {hosts}</translation>
+    </message>
+    <message>
+        <source>a step failed on {hosts}</source>
+        <translation>une étape a échoué sur {hosts}</translation>
+    </message>
+    <message>
+        <source>{version} does not start on {hosts}</source>
+        <translation>la version {version} ne démarre pas sur {hosts}</translation>
+    </message>
+    <message>
+        <source>the server does not start on {hosts}</source>
+        <translation>le serveur ne démarre pas sur {hosts}</translation>
+    </message>
+    <message>
+        <source>it is not safe to go on</source>
+        <translation>il serait risqué de continuer</translation>
+    </message>
+    <message>
+        <source>a step takes too long</source>
+        <translation>une étape prend trop de temps</translation>
+    </message>
+    <message>
+        <source>a step takes too long on {hosts}</source>
+        <translation>une étape prend trop de temps sur {hosts}</translation>
+    </message>
+    <message>
+        <source>the guide was closed halfway</source>
+        <translation>le guide a été fermé en cours de route</translation>
+    </message>
+    <message>
+        <source>the guide needs your answer</source>
+        <translation>le guide attend votre réponse</translation>
+    </message>
+    <message>
+        <source>the rollback is waiting: {why}</source>
+        <translation>le retour arrière est en attente&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>the rollback has stopped: {why}</source>
+        <translation>le retour arrière s’est arrêté&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade is waiting: {why}</source>
+        <translation>la mise à niveau est en attente&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade has stopped: {why}</source>
+        <translation>la mise à niveau s’est arrêtée&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work is waiting: {why}</source>
+        <translation>l’intervention planifiée est en attente&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work has stopped: {why}</source>
+        <translation>l’intervention planifiée s’est arrêtée&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>Open the guide again. It offers to go on or roll back.</source>
+        <translation>Rouvrez le guide. Il propose de continuer ou de revenir en arrière.</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows what has changed so far, and how to try again or roll back.</source>
+        <translation>Allez dans la fenêtre ou le terminal où s’exécute le guide. Il indique ce qui a changé jusqu’ici, et comment réessayer ou revenir en arrière.</translation>
+    </message>
+    <message>
+        <source>Then the same for {nodes}.</source>
+        <translation>Puis de même pour {nodes}.</translation>
+    </message>
+    <message>
+        <source>Does {nodes} have the same shared files and limits as the other servers?</source>
+        <translation>Les fichiers partagés et les limites sont-ils les mêmes sur {nodes} que sur les autres serveurs&#xa0;?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20446,6 +20807,18 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
         <translation>Le disque est plein. L’historique récent n’est donc pas encore enregistré et serait perdu. Libérez d’abord de l’espace.</translation>
+    </message>
+    <message>
+        <source>Rollcall is running “%1”. If you close now, a command that is running finishes, but no further step begins. To go on later, open the cluster again, or run:</source>
+        <translation>Rollcall exécute «&#xa0;%1&#xa0;». Si vous fermez maintenant, la commande en cours ira à son terme, mais aucune autre étape ne commencera. Pour continuer plus tard, rouvrez le cluster ou lancez&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Close the window</source>
+        <translation>Fermer la fenêtre</translation>
+    </message>
+    <message>
+        <source>Close Window</source>
+        <translation>Fermer la fenêtre</translation>
     </message>
 </context>
 <context>
@@ -22187,27 +22560,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Commande copiée.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Démarrer</translation>
-    </message>
-    <message>
         <source>&amp;Start</source>
         <translation>&amp;Démarrer</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Avertissements</translation>
-    </message>
-    <message>
-        <source>Before the upgrade</source>
-        <translation>Avant la mise à niveau</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n task(s) are not ticked as done.</source>
-        <translation>
-            <numerusform>%n tâche n’est pas cochée comme faite.</numerusform>
-            <numerusform>%n tâches ne sont pas cochées comme faites.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -22298,18 +22652,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Aucune étape ne commence ni ne se termine avant la reprise</translation>
     </message>
     <message>
-        <source>A&amp;bort…</source>
-        <translation>A&amp;bandonner…</translation>
-    </message>
-    <message>
-        <source>End the procedure, and see what remains to be undone</source>
-        <translation>Mettre fin à la procédure et voir ce qu’il reste à annuler</translation>
-    </message>
-    <message>
-        <source>&amp;Start…</source>
-        <translation>&amp;Démarrer…</translation>
-    </message>
-    <message>
         <source>Close this report. The journal is kept.</source>
         <translation>Fermer ce rapport. Le journal est conservé.</translation>
     </message>
@@ -22336,18 +22678,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>&amp;Resume</source>
         <translation>&amp;Reprendre</translation>
-    </message>
-    <message>
-        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
-        <translation>Le rapport provisoire en HTML, ou en JSON si le nom du fichier finit par .json</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>en pause</translation>
-    </message>
-    <message>
-        <source>%1 left for the other nodes</source>
-        <translation>encore %1 pour les autres nœuds</translation>
     </message>
     <message>
         <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
@@ -22449,20 +22779,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>nœuds en service : %1 sur %2</translation>
     </message>
     <message>
-        <source>Back to the current step</source>
-        <translation>Retour à l’étape en cours</translation>
-    </message>
-    <message>
         <source>On this computer</source>
         <translation>Sur cet ordinateur</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
         <translation>Exécuter ces commandes dans cet ordre&#xa0;? Le premier échec arrête les suivantes, et chacune peut durer jusqu’à %1.</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Étapes</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -22475,10 +22797,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>La touche a été pressée trop tôt et a été ignorée. Patientez un instant, puis réessayez.</translation>
-    </message>
-    <message>
-        <source>&amp;Start Upgrade…</source>
-        <translation>&amp;Démarrer la mise à niveau…</translation>
     </message>
     <message>
         <source>&amp;Export Plan…</source>
@@ -22513,12 +22831,88 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Ouvrir le résultat d’un essai</translation>
     </message>
     <message>
-        <source>&amp;Start Anyway…</source>
+        <source>Another procedure is under way. Finish or abort it first.</source>
+        <translation>Une autre procédure est en cours. Terminez-la ou abandonnez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it, then roll back.</source>
+        <translation>Une commande est encore en cours. Attendez qu’elle se termine ou arrêtez-la, puis revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Question</translation>
+    </message>
+    <message>
+        <source>&amp;Change</source>
+        <translation>Chan&amp;ger</translation>
+    </message>
+    <message>
+        <source>Choose another version or procedure</source>
+        <translation>Choisir une autre version ou une autre procédure</translation>
+    </message>
+    <message>
+        <source>In short</source>
+        <translation>En bref</translation>
+    </message>
+    <message>
+        <source>Try on a Copy…</source>
+        <translation>Essayer sur une copie…</translation>
+    </message>
+    <message>
+        <source>Measure the migrations on a backup, away from production</source>
+        <translation>Mesurer les migrations sur une sauvegarde, à l’écart de la production</translation>
+    </message>
+    <message>
+        <source>&amp;Step by Step</source>
+        <translation>&amp;Étape par étape</translation>
+    </message>
+    <message>
+        <source>R&amp;un Anyway…</source>
         <translation>&amp;Démarrer quand même…</translation>
     </message>
     <message>
-        <source>Another procedure is under way. Finish or abort it first.</source>
-        <translation>Une autre procédure est en cours. Terminez-la ou abandonnez-la d’abord.</translation>
+        <source>R&amp;un the Upgrade…</source>
+        <translation>&amp;Démarrer la mise à niveau…</translation>
+    </message>
+    <message>
+        <source>R&amp;un…</source>
+        <translation>&amp;Démarrer…</translation>
+    </message>
+    <message>
+        <source>Shows all commands, asks once, and then runs them</source>
+        <translation>Affiche toutes les commandes, demande votre accord une fois, puis les exécute</translation>
+    </message>
+    <message>
+        <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
+        <translation>Pour exécuter les étapes, Rollcall a besoin d’accès ssh. Ajoutez-les sur la page Accès.</translation>
+    </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>L’exécution s’est arrêtée. %1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>L’exécution attend votre réponse.</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcall teste les accès</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcall exécute les étapes et s’arrête au moindre imprévu</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>encore %1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1 (en pause)</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Some conditions could not be checked.</source>
+        <translation>Procédure terminée (%1). Certaines conditions n’ont pas pu être vérifiées.</translation>
     </message>
 </context>
 <context>
@@ -22559,6 +22953,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Don&apos;t know</source>
         <translation>Je ne sais pas</translation>
     </message>
+    <message>
+        <source>Quotation</source>
+        <translation>Extrait</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideSession</name>
@@ -22591,33 +22989,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Up and Down read line by line.</source>
         <translation>Les flèches Haut et Bas lisent ligne par ligne.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideStepsModel</name>
-    <message>
-        <source>Prepare</source>
-        <translation>Préparation</translation>
-    </message>
-    <message>
-        <source>Finish</source>
-        <translation>Fin</translation>
-    </message>
-    <message>
-        <source>Done, with an overridden condition</source>
-        <translation>Terminé, avec une condition forcée</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Terminé</translation>
-    </message>
-    <message>
-        <source>Current step</source>
-        <translation>Étape en cours</translation>
-    </message>
-    <message>
-        <source>To come</source>
-        <translation>À venir</translation>
     </message>
 </context>
 <context>

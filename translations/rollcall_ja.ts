@@ -2126,6 +2126,14 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Type %1 to start</source>
         <translation>開始するには %1 と入力してください</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>はい</translation>
+    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3054,6 +3062,140 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>GuideOutlook</name>
+    <message>
+        <source>Docker Compose, container %1</source>
+        <translation>Docker Compose、コンテナー %1</translation>
+    </message>
+    <message>
+        <source>Docker, container %1</source>
+        <translation>Docker、コンテナー %1</translation>
+    </message>
+    <message>
+        <source>Debian package in %1</source>
+        <translation>Debianパッケージ（%1）</translation>
+    </message>
+    <message>
+        <source>Tarball in %1</source>
+        <translation>tarアーカイブ（%1）</translation>
+    </message>
+    <message>
+        <source>%1 are free, and the program takes %2</source>
+        <translation>空きは%1、プログラムのサイズは%2</translation>
+    </message>
+    <message>
+        <source>%1 are free</source>
+        <translation>空きは%1</translation>
+    </message>
+    <message>
+        <source>Found on %1</source>
+        <translation>%1で検出した内容</translation>
+    </message>
+    <message>
+        <source>Found on %1 nodes</source>
+        <translation>%1台のノードで検出した内容</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>今すぐチェック</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>インストール形式</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>データベース</translation>
+    </message>
+    <message>
+        <source>Room</source>
+        <translation>ディスク容量</translation>
+    </message>
+    <message>
+        <source>Uploads</source>
+        <translation>アップロードファイル</translation>
+    </message>
+    <message>
+        <source>Not part of this backup. The upgrade does not touch them.</source>
+        <translation>このバックアップには含まれません。アップグレードでは変更されません。</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>これから行うこと</translation>
+    </message>
+    <message>
+        <source>users are cut off</source>
+        <translation>サービス停止</translation>
+    </message>
+    <message>
+        <source>users keep working</source>
+        <translation>サービス継続</translation>
+    </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>最初の %1 件のみ表示しています。</translation>
+    </message>
+</context>
+<context>
+    <name>GuideProgress</name>
+    <message>
+        <source>On %1.</source>
+        <translation>%1で稼働中です。</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>完了しました。</translation>
+    </message>
+    <message>
+        <source>Not begun</source>
+        <translation>未着手</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>ノード%1台</translation>
+    </message>
+    <message>
+        <source>Now, on %1</source>
+        <translation>%1で実行中</translation>
+    </message>
+    <message>
+        <source>The command printed:</source>
+        <translation>コマンドの出力:</translation>
+    </message>
+    <message>
+        <source>What has changed so far</source>
+        <translation>ここまでの変更</translation>
+    </message>
+    <message>
+        <source>If you roll back now</source>
+        <translation>今ロールバックした場合</translation>
+    </message>
+    <message>
+        <source>Two ways on</source>
+        <translation>2つの選択肢</translation>
+    </message>
+    <message>
+        <source>Roll back.</source>
+        <translation>ロールバックする。</translation>
+    </message>
+    <message>
+        <source>Fix it and try again.</source>
+        <translation>原因を解消して再試行する。</translation>
+    </message>
+    <message>
+        <source>Users stay cut off meanwhile.</source>
+        <translation>その間、サービスは停止したままです。</translation>
+    </message>
+    <message>
+        <source>Output and earlier commands</source>
+        <translation>出力とこれまでのコマンド</translation>
+    </message>
+    <message>
+        <source>Later steps</source>
+        <translation>以降のステップ</translation>
+    </message>
+</context>
+<context>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
@@ -3164,16 +3306,36 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>「%1」を確認</translation>
     </message>
     <message>
-        <source>Roll Back…</source>
-        <translation>ロールバック…</translation>
-    </message>
-    <message>
         <source>The cause is fixed</source>
         <translation>原因は解消済みです</translation>
     </message>
     <message>
         <source>Keep this version</source>
         <translation>このバージョンを使う</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>再試行</translation>
+    </message>
+    <message>
+        <source>Go On</source>
+        <translation>続行</translation>
+    </message>
+    <message>
+        <source>Run the Remaining Steps…</source>
+        <translation>残りのステップを実行…</translation>
+    </message>
+    <message>
+        <source>Go On Step by Step</source>
+        <translation>1ステップずつ続行</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>エクスポート…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>手順を中止…</translation>
     </message>
 </context>
 <context>
@@ -3221,40 +3383,12 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>チェックに使用</translation>
     </message>
     <message>
-        <source>Steps (%1)</source>
-        <translation>ステップ（%1）</translation>
-    </message>
-    <message>
         <source>Proven</source>
         <translation>検証済み</translation>
     </message>
     <message>
-        <source>Confirmed by %1, not proven</source>
-        <translation>%1が確認（未検証）</translation>
-    </message>
-    <message>
-        <source>Confirmed, not proven</source>
-        <translation>手動確認済み（未検証）</translation>
-    </message>
-    <message>
-        <source>Not yet</source>
-        <translation>未成立</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>不明</translation>
-    </message>
-    <message>
         <source>Overridden by %1 at %2: %3</source>
         <translation>%1が%2にスキップ: %3</translation>
-    </message>
-    <message>
-        <source>Conditions from earlier steps that no longer hold</source>
-        <translation>以前のステップの条件のうち成立しなくなったもの</translation>
-    </message>
-    <message>
-        <source>Done when</source>
-        <translation>完了条件</translation>
     </message>
     <message>
         <source>Expected: %1</source>
@@ -3365,16 +3499,8 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>ssh でホストを確認</translation>
     </message>
     <message>
-        <source>Safe while</source>
-        <translation>安全条件</translation>
-    </message>
-    <message>
         <source>This needs new output, or an override.</source>
         <translation>新しい出力を示すか、無視して続行する必要があります。</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>質問</translation>
     </message>
     <message>
         <source>What users experienced</source>
@@ -3441,10 +3567,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>チェックできなかった項目 (%1)</translation>
     </message>
     <message>
-        <source>How this was proven</source>
-        <translation>確認の根拠</translation>
-    </message>
-    <message>
         <source>How to undo this step</source>
         <translation>このステップを元に戻す方法</translation>
     </message>
@@ -3461,10 +3583,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>未実証</translation>
     </message>
     <message>
-        <source>The cause is fixed</source>
-        <translation>原因は解消済みです</translation>
-    </message>
-    <message>
         <source>%1, on %2</source>
         <translation>%1、%2 で実行</translation>
     </message>
@@ -3475,14 +3593,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Open Result…</source>
         <translation>結果を開く…</translation>
-    </message>
-    <message>
-        <source>Try Again…</source>
-        <translation>再試行…</translation>
-    </message>
-    <message>
-        <source>Try on a Copy…</source>
-        <translation>コピーで試行…</translation>
     </message>
     <message>
         <source>The longest migrations</source>
@@ -3501,16 +3611,40 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>ブロック対象</translation>
     </message>
     <message>
-        <source>Steps, and changes that may concern you · %1</source>
-        <translation>ステップと、影響しうる変更 · %1</translation>
-    </message>
-    <message>
         <source>Changes that matter only to some sites (%1)</source>
         <translation>一部の環境にのみ影響する変更 (%1)</translation>
     </message>
     <message>
         <source>It decides whether a point above applies.</source>
         <translation>上記の項目が該当するかどうかが、これで決まります。</translation>
+    </message>
+    <message>
+        <source>%1; %2 could not be made</source>
+        <translation>%1、%2 件は実施できず</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you · %1</source>
+        <translation>影響しうる変更 · %1</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>すべてのステップとコマンド（%1）</translation>
+    </message>
+    <message>
+        <source>Waiting for</source>
+        <translation>成立待ちの条件</translation>
+    </message>
+    <message>
+        <source>Conditions that are met (%1)</source>
+        <translation>成立した条件（%1）</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>コマンド</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Rollcallから見えなかったため未確認</translation>
     </message>
 </context>
 <context>
@@ -3627,50 +3761,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>%1～%2</translation>
     </message>
     <message>
-        <source>Notes</source>
-        <translation>注意事項</translation>
-    </message>
-    <message>
-        <source>Backup</source>
-        <translation>バックアップ</translation>
-    </message>
-    <message>
-        <source>Download</source>
-        <translation>ダウンロード</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>切り離し</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Install</source>
-        <translation>インストール</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>開始</translation>
-    </message>
-    <message>
-        <source>Soak</source>
-        <translation>経過観察</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>検証</translation>
-    </message>
-    <message>
-        <source>Clean up</source>
-        <translation>後片付け</translation>
-    </message>
-    <message>
-        <source>Schema</source>
-        <translation>スキーマ</translation>
-    </message>
-    <message>
         <source>Database failover</source>
         <translation>データベースのフェイルオーバー</translation>
     </message>
@@ -3683,68 +3773,32 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>設定の修復</translation>
     </message>
     <message>
-        <source>Variables</source>
-        <translation>変数</translation>
-    </message>
-    <message>
-        <source>Prepare</source>
-        <translation>準備</translation>
-    </message>
-    <message>
-        <source>Configure</source>
-        <translation>設定</translation>
-    </message>
-    <message>
         <source>All but one together, with downtime</source>
         <translation>1台を残して一括（停止あり）</translation>
-    </message>
-    <message>
-        <source>Passwords</source>
-        <translation>パスワード</translation>
     </message>
     <message>
         <source>Patch or reboot</source>
         <translation>パッチ適用・ホスト再起動</translation>
     </message>
     <message>
-        <source>Change</source>
-        <translation>変更</translation>
+        <source>Not now: %1</source>
+        <translation>今は見合わせてください: %1</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>元に戻す</translation>
+        <source>Ready to upgrade to %1, with warnings</source>
+        <translation>%1にアップグレードできます（警告あり）</translation>
     </message>
     <message>
-        <source>Reboot</source>
-        <translation>再起動</translation>
+        <source>Ready to upgrade to %1</source>
+        <translation>%1にアップグレードできます</translation>
     </message>
     <message>
-        <source>New boot</source>
-        <translation>再起動の確認</translation>
+        <source>Ready, with warnings: %1</source>
+        <translation>準備完了（警告あり）: %1</translation>
     </message>
     <message>
-        <source>Migrations</source>
-        <translation>マイグレーション</translation>
-    </message>
-    <message>
-        <source>Versions</source>
-        <translation>バージョン</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>設定</translation>
-    </message>
-    <message>
-        <source>Secrets</source>
-        <translation>シークレット</translation>
-    </message>
-    <message>
-        <source>Other hosts</source>
-        <translation>ほかのホスト</translation>
-    </message>
-    <message>
-        <source>Rejoin</source>
-        <translation>復帰</translation>
+        <source>Ready: %1</source>
+        <translation>準備完了: %1</translation>
     </message>
 </context>
 <context>
@@ -9720,10 +9774,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>全サーバーに自動で反映されます。変更する設定項目: {keys}。</translation>
     </message>
     <message>
-        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
-        <translation>{nodes}の設定、共有ファイル、リソース上限は他のサーバーと同じですか？</translation>
-    </message>
-    <message>
         <source>Are the logs of all servers collected?</source>
         <translation>全サーバーのログを収集しましたか？</translation>
     </message>
@@ -15074,10 +15124,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>所要時間は約{value}です。</translation>
     </message>
     <message>
-        <source>A large database takes longer.</source>
-        <translation>データベースが大きいとさらにかかります。</translation>
-    </message>
-    <message>
         <source>It is unknown whether it can be undone.</source>
         <translation>元に戻せるかどうかは不明です。</translation>
     </message>
@@ -16630,30 +16676,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>長時間のトランザクションがない</translation>
     </message>
     <message>
-        <source>Migrations took {value} on the copy. The rest is a guess: a minute a step, plus soak time.</source>
-        <translation>コピーでのマイグレーションは{value}でした。残りは1ステップ1分に経過観察の時間を加えた推測です。</translation>
-    </message>
-    <message>
-        <source>That is a guess: a minute a step, plus soak time.</source>
-        <translation>1ステップ1分に経過観察の時間を加えた推測です。</translation>
-    </message>
-    <message>
-        <source>in all.</source>
-        <translation>全体の所要時間です。</translation>
-    </message>
-    <message>
-        <source>Cannot be undone</source>
-        <translation>元に戻せません</translation>
-    </message>
-    <message>
-        <source>Nothing to undo</source>
-        <translation>戻す必要なし</translation>
-    </message>
-    <message>
-        <source>Can be undone</source>
-        <translation>元に戻せます</translation>
-    </message>
-    <message>
         <source>About {value}</source>
         <translation>約{value}</translation>
     </message>
@@ -16662,32 +16684,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>不明</translation>
     </message>
     <message>
-        <source>Downtime</source>
-        <translation>ダウンタイム</translation>
-    </message>
-    <message>
-        <source>There will be downtime: all users are cut off for about {value}.</source>
-        <translation>ダウンタイムが発生します。全ユーザーが約{value}利用できなくなります。</translation>
-    </message>
-    <message>
-        <source>That is {value} of measured migrations, plus a minute a step.</source>
-        <translation>実測したマイグレーションの{value}に、1ステップ1分を加えた値です。</translation>
-    </message>
-    <message>
-        <source>That is a guess, and migrations come on top.</source>
-        <translation>これは推測で、さらにマイグレーションの時間が加わります。</translation>
-    </message>
-    <message>
-        <source>of downtime for all users.</source>
-        <translation>全ユーザーのダウンタイムです。</translation>
-    </message>
-    <message>
         <source>On the copy, no migration was seen to block reads or writes.</source>
         <translation>コピーでは、読み書きをブロックするマイグレーションは見られませんでした。</translation>
-    </message>
-    <message>
-        <source>Nothing blocked</source>
-        <translation>ブロックなし</translation>
     </message>
     <message>
         <source>For about {value}, users cannot read or write {tables}.</source>
@@ -16706,28 +16704,12 @@ No output: nothing since the last boot points to memory.</source>
         <translation>この間、ユーザーは{tables}に書き込めません。</translation>
     </message>
     <message>
-        <source>May interrupt users</source>
-        <translation>中断の可能性あり</translation>
-    </message>
-    <message>
-        <source>No downtime</source>
-        <translation>ダウンタイムなし</translation>
-    </message>
-    <message>
         <source>Only the backup brings the old schema back. Restoring it took {value} on the copy.</source>
         <translation>元のスキーマに戻すにはバックアップが必要です。コピーでの復元には{value}かかりました。</translation>
     </message>
     <message>
-        <source>Undoing needs the backup</source>
-        <translation>戻すにはバックアップが必要</translation>
-    </message>
-    <message>
         <source>The schema can be rolled back. Read the upgrade notes for changes to data that cannot.</source>
         <translation>スキーマはロールバックできます。元に戻せないデータの変更がないか、アップグレードノートで確認してください。</translation>
-    </message>
-    <message>
-        <source>Can probably be undone</source>
-        <translation>おそらく元に戻せます</translation>
     </message>
     <message>
         <source>except for this:</source>
@@ -16760,10 +16742,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Not tried on a copy</source>
         <translation>コピーでは未試行</translation>
-    </message>
-    <message>
-        <source>The answers above are guesses. A trial measures the migrations on a backup, away from production.</source>
-        <translation>上記は推測です。試行では、本番環境から切り離してバックアップ上でマイグレーションを計測します。</translation>
     </message>
     <message>
         <source>To avoid the risk, upgrade with downtime.</source>
@@ -19077,6 +19055,388 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>{nodes} listened only on another address</source>
         <translation>{nodes}が別のアドレスでのみ待ち受けていました</translation>
     </message>
+    <message>
+        <source>Users are cut off.</source>
+        <translation>サービスが停止しています。</translation>
+    </message>
+    <message>
+        <source>Not checked: Rollcall cannot see it, and {person} let the run go on without it.</source>
+        <translation>未確認: Rollcallからは見えないため、{person}が確認なしでの自動実行の続行を許可しました。</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>再起動</translation>
+    </message>
+    <message>
+        <source>a backup</source>
+        <translation>バックアップ</translation>
+    </message>
+    <message>
+        <source>a download</source>
+        <translation>ダウンロード</translation>
+    </message>
+    <message>
+        <source>a reboot</source>
+        <translation>ホストの再起動</translation>
+    </message>
+    <message>
+        <source>a copy of the database</source>
+        <translation>データベースのコピー</translation>
+    </message>
+    <message>
+        <source>your own work</source>
+        <translation>ご自身の作業</translation>
+    </message>
+    <message>
+        <source>a change of the pods</source>
+        <translation>Pod の変更</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, most of it the backup.</source>
+        <translation>この環境で前回各ステップにかかった時間で、大半はバックアップです。</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here, plus soak time.</source>
+        <translation>この環境で前回各ステップにかかった時間に、経過観察の時間を加えた値です。</translation>
+    </message>
+    <message>
+        <source>Not timed on this site yet: {steps}.</source>
+        <translation>この環境では未計測: {steps}。</translation>
+    </message>
+    <message>
+        <source>It takes at least {value}.</source>
+        <translation>所要時間は{value}以上です。</translation>
+    </message>
+    <message>
+        <source>At least {value}</source>
+        <translation>{value}以上</translation>
+    </message>
+    <message>
+        <source>Is not possible</source>
+        <translation>できません</translation>
+    </message>
+    <message>
+        <source>Is not needed</source>
+        <translation>不要</translation>
+    </message>
+    <message>
+        <source>Works</source>
+        <translation>可能</translation>
+    </message>
+    <message>
+        <source>Migrations took {value} on the copy.</source>
+        <translation>コピーではマイグレーションに{value}かかりました。</translation>
+    </message>
+    <message>
+        <source>Any migrations come on top.</source>
+        <translation>マイグレーションがあれば、その時間が加わります。</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>はい</translation>
+    </message>
+    <message>
+        <source>The last restart here took {value}.</source>
+        <translation>この環境での前回の再起動には{value}かかりました。</translation>
+    </message>
+    <message>
+        <source>Rollcall has not timed a restart here yet.</source>
+        <translation>Rollcallはこの環境での再起動時間をまだ計測していません。</translation>
+    </message>
+    <message>
+        <source>For one restart</source>
+        <translation>再起動1回分</translation>
+    </message>
+    <message>
+        <source>Not at all</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Possibly</source>
+        <translation>可能性あり</translation>
+    </message>
+    <message>
+        <source>Needs the backup</source>
+        <translation>バックアップが必要</translation>
+    </message>
+    <message>
+        <source>Probably works</source>
+        <translation>おそらく可能</translation>
+    </message>
+    <message>
+        <source>Loses nothing</source>
+        <translation>損失なし</translation>
+    </message>
+    <message>
+        <source>Users are cut off</source>
+        <translation>サービス停止</translation>
+    </message>
+    <message>
+        <source>It takes</source>
+        <translation>所要時間</translation>
+    </message>
+    <message>
+        <source>Going back</source>
+        <translation>切り戻し</translation>
+    </message>
+    <message>
+        <source>The release data is {value} days old, so there may be newer versions.</source>
+        <translation>リリース情報は {value} 日前のものです。より新しいバージョンがあるかもしれません。</translation>
+    </message>
+    <message>
+        <source>A trial measures the migrations on a backup, away from production.</source>
+        <translation>試行では、本番環境とは別に、バックアップを使ってマイグレーションを計測します。</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>準備</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>切り替え</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>仕上げ</translation>
+    </message>
+    <message>
+        <source>Prove</source>
+        <translation>検証</translation>
+    </message>
+    <message>
+        <source>Conditions that could not be checked: {value}.</source>
+        <translation>確認できなかった条件: {value}。</translation>
+    </message>
+    <message>
+        <source>The commands of the step found nothing.</source>
+        <translation>このステップのコマンドでは何も見つかりませんでした。</translation>
+    </message>
+    <message>
+        <source>Users have been cut off for {time}.</source>
+        <translation>サービスの停止が{time}続いています。</translation>
+    </message>
+    <message>
+        <source>It is not known whether users are served.</source>
+        <translation>サービスを利用できているかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>Users are served by {nodes}.</source>
+        <translation>{nodes}がサービスを提供しています。</translation>
+    </message>
+    <message>
+        <source>Done: {step}.</source>
+        <translation>完了: {step}。</translation>
+    </message>
+    <message>
+        <source>Begun, but not finished: {step}.</source>
+        <translation>開始済みで未完了: {step}。</translation>
+    </message>
+    <message>
+        <source>Done: all steps for {nodes}.</source>
+        <translation>完了: {nodes}のすべてのステップ。</translation>
+    </message>
+    <message>
+        <source>Nothing that users would notice.</source>
+        <translation>ユーザーが気付くような変更はありません。</translation>
+    </message>
+    <message>
+        <source>A promotion cannot be undone. Finish the failover.</source>
+        <translation>昇格は元に戻せません。フェイルオーバーを完了してください。</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo that users would notice.</source>
+        <translation>元に戻す変更のうち、ユーザーが気付くものはありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} returns to {version}.</source>
+        <translation>
+            <numerusform>{nodes}は{version}に戻ります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The steps so far are undone, the last one first.</source>
+        <translation>ここまでのステップを、最後のものから順に元に戻します。</translation>
+    </message>
+    <message>
+        <source>Users are cut off until that is done.</source>
+        <translation>完了するまでサービスは停止します。</translation>
+    </message>
+    <message>
+        <source>Users keep working.</source>
+        <translation>ユーザーは引き続き利用できます。</translation>
+    </message>
+    <message>
+        <source>Rollcall begins no further step until you say so.</source>
+        <translation>指示があるまで、Rollcallは次のステップを開始しません。</translation>
+    </message>
+    <message>
+        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <translation>自動実行が停止した原因は解消しました。指示があればRollcallは続行します。</translation>
+    </message>
+    <message>
+        <source>The step&apos;s commands have not all been run.</source>
+        <translation>このステップには未実行のコマンドがあります。</translation>
+    </message>
+    <message>
+        <source>This step needs you. The run goes on after it.</source>
+        <translation>このステップには操作が必要です。完了後に自動実行を続けます。</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover this step&apos;s commands.</source>
+        <translation>このステップのコマンドは、承認された範囲に含まれていません。</translation>
+    </message>
+    <message>
+        <source>The run has not begun, because a login does not allow it.</source>
+        <translation>ログインに問題があるため、自動実行は開始されていません。</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {host}: {why}</source>
+        <translation>Rollcallは{host}でコマンドを実行できません: {why}</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
+        <translation>{host}の sudo にはパスワードが必要です。{login}がパスワードなしで使えるようにする（NOPASSWD）か、1ステップずつ進めてください。</translation>
+    </message>
+    <message>
+        <source>sudo does not work on {host}: {why}</source>
+        <translation>{host}で sudo を使えません: {why}</translation>
+    </message>
+    <message>
+        <source>First, to try the logins</source>
+        <translation>最初にログインを確認</translation>
+    </message>
+    <message>
+        <source>On {host} (ssh {login}):</source>
+        <translation>{host}で実行 (ssh {login}):</translation>
+    </message>
+    <message>
+        <source>The same commands as in step {number}.</source>
+        <translation>ステップ{number}と同じコマンドです。</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>この端末で実行:</translation>
+    </message>
+    <message>
+        <source>On {hosts}:</source>
+        <translation>{hosts}で実行:</translation>
+    </message>
+    <message>
+        <source>This is a rehearsal: the built-in cluster acts out each step, and none of these commands is run.</source>
+        <translation>これはリハーサルです。内蔵クラスターが各ステップを再現し、これらのコマンドは実行されません。</translation>
+    </message>
+    <message>
+        <source>Rollcall runs these commands and no others, each step as soon as it is safe. It stops at anything unexpected, and never retries or rolls back by itself.</source>
+        <translation>Rollcallはこれらのコマンドだけを、安全を確認できたステップから順に実行します。想定外のことがあれば停止し、自動で再試行やロールバックをすることはありません。</translation>
+    </message>
+    <message>
+        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <translation>変更でサービスが悪化した場合は、可能な限りユーザーを変更済みのノードに振り分けないようにして停止します。</translation>
+    </message>
+    <message>
+        <source>The run goes on without these checks if Rollcall cannot see them</source>
+        <translation>次の項目は、Rollcallから見えない場合は確認せずに続行します</translation>
+    </message>
+    <message>
+        <source>Stay close: the run waits for you at these steps</source>
+        <translation>次のステップでは操作を待つため、近くで待機してください</translation>
+    </message>
+    <message>
+        <source>It asks again before this step</source>
+        <translation>次のステップの前に改めて確認します</translation>
+    </message>
+    <message>
+        <source>Only on a hold: {step}</source>
+        <translation>保留になった場合のみ: {step}</translation>
+    </message>
+    <message>
+        <source>There is still no answer from {nodes}.</source>
+        <translation>{nodes}からまだ応答がありません。</translation>
+    </message>
+    <message>
+        <source>the guide has stopped</source>
+        <translation>ガイドが停止しています</translation>
+    </message>
+    <message>
+        <source>a guided change had stopped</source>
+        <translation>ガイドによる変更が停止していました</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot run commands on {hosts}</source>
+        <translation>Rollcallは{hosts}でコマンドを実行できません</translation>
+    </message>
+    <message>
+        <source>a step failed on {hosts}</source>
+        <translation>{hosts}でステップが失敗しました</translation>
+    </message>
+    <message>
+        <source>{version} does not start on {hosts}</source>
+        <translation>{hosts}で{version}が起動しません</translation>
+    </message>
+    <message>
+        <source>the server does not start on {hosts}</source>
+        <translation>{hosts}でサーバーが起動しません</translation>
+    </message>
+    <message>
+        <source>it is not safe to go on</source>
+        <translation>安全に続行できません</translation>
+    </message>
+    <message>
+        <source>a step takes too long</source>
+        <translation>ステップに時間がかかりすぎています</translation>
+    </message>
+    <message>
+        <source>a step takes too long on {hosts}</source>
+        <translation>{hosts}でステップに時間がかかりすぎています</translation>
+    </message>
+    <message>
+        <source>the guide was closed halfway</source>
+        <translation>ガイドが途中で閉じられました</translation>
+    </message>
+    <message>
+        <source>the guide needs your answer</source>
+        <translation>ガイドが回答を待っています</translation>
+    </message>
+    <message>
+        <source>the rollback is waiting: {why}</source>
+        <translation>ロールバックは待機中です: {why}</translation>
+    </message>
+    <message>
+        <source>the rollback has stopped: {why}</source>
+        <translation>ロールバックが停止しました: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade is waiting: {why}</source>
+        <translation>アップグレードは待機中です: {why}</translation>
+    </message>
+    <message>
+        <source>the upgrade has stopped: {why}</source>
+        <translation>アップグレードが停止しました: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work is waiting: {why}</source>
+        <translation>計画作業は待機中です: {why}</translation>
+    </message>
+    <message>
+        <source>the planned work has stopped: {why}</source>
+        <translation>計画作業が停止しました: {why}</translation>
+    </message>
+    <message>
+        <source>Open the guide again. It offers to go on or roll back.</source>
+        <translation>ガイドをもう一度開いてください。続行またはロールバックを選べます。</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows what has changed so far, and how to try again or roll back.</source>
+        <translation>ガイドを実行中のウィンドウまたはターミナルを確認してください。ここまでの変更と、再試行やロールバックの方法が表示されています。</translation>
+    </message>
+    <message>
+        <source>Then the same for {nodes}.</source>
+        <translation>続いて{nodes}でも同じことを行います。</translation>
+    </message>
+    <message>
+        <source>Does {nodes} have the same shared files and limits as the other servers?</source>
+        <translation>{nodes}の共有ファイルとリソース上限は他のサーバーと同じですか？</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20217,6 +20577,18 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
         <translation>ディスクがいっぱいのため、最新の履歴はまだ保存されておらず、失われます。先に空き容量を確保してください。</translation>
+    </message>
+    <message>
+        <source>Rollcall is running “%1”. If you close now, a command that is running finishes, but no further step begins. To go on later, open the cluster again, or run:</source>
+        <translation>Rollcallは「%1」を実行中です。今閉じると、実行中のコマンドは最後まで実行されますが、以降のステップは開始されません。後で続行するには、クラスターをもう一度開くか、次を実行してください:</translation>
+    </message>
+    <message>
+        <source>Close the window</source>
+        <translation>ウィンドウを閉じる</translation>
+    </message>
+    <message>
+        <source>Close Window</source>
+        <translation>ウィンドウを閉じる</translation>
     </message>
 </context>
 <context>
@@ -21952,26 +22324,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>コマンドをコピーしました。</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>開始</translation>
-    </message>
-    <message>
         <source>&amp;Start</source>
         <translation>開始(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>Before the upgrade</source>
-        <translation>アップグレード前</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n task(s) are not ticked as done.</source>
-        <translation>
-            <numerusform>完了のチェックがない作業が%n件あります。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -22062,18 +22416,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>再開するまで、ステップは開始も完了もしません</translation>
     </message>
     <message>
-        <source>A&amp;bort…</source>
-        <translation>中止(&amp;B)…</translation>
-    </message>
-    <message>
-        <source>End the procedure, and see what remains to be undone</source>
-        <translation>手順を中止し、必要な切り戻し作業を表示します</translation>
-    </message>
-    <message>
-        <source>&amp;Start…</source>
-        <translation>開始(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Close this report. The journal is kept.</source>
         <translation>このレポートを閉じます。作業ログは残ります。</translation>
     </message>
@@ -22100,18 +22442,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>&amp;Resume</source>
         <translation>再開(&amp;R)</translation>
-    </message>
-    <message>
-        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
-        <translation>ここまでのレポートをHTML（ファイル名の末尾が.jsonならJSON）で出力します</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>一時停止中</translation>
-    </message>
-    <message>
-        <source>%1 left for the other nodes</source>
-        <translation>残りのノードにあと%1</translation>
     </message>
     <message>
         <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
@@ -22212,20 +22542,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>稼働ノード: %1/%2</translation>
     </message>
     <message>
-        <source>Back to the current step</source>
-        <translation>現在のステップに戻る</translation>
-    </message>
-    <message>
         <source>On this computer</source>
         <translation>このコンピューター上</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
         <translation>これらのコマンドをこの順に実行しますか？失敗した時点で残りは中止されます。各コマンドの制限時間は%1です。</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>ステップ</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -22238,10 +22560,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>キー入力が早すぎたため無視しました。少し待ってからもう一度押してください。</translation>
-    </message>
-    <message>
-        <source>&amp;Start Upgrade…</source>
-        <translation>アップグレードを開始(&amp;S)…</translation>
     </message>
     <message>
         <source>&amp;Export Plan…</source>
@@ -22276,12 +22594,88 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>試行結果を開く</translation>
     </message>
     <message>
-        <source>&amp;Start Anyway…</source>
-        <translation>それでも開始(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Another procedure is under way. Finish or abort it first.</source>
         <translation>別の手順が進行中です。先に完了するか中止してください。</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it, then roll back.</source>
+        <translation>コマンドがまだ実行中です。終了を待つか停止してから、ロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>質問</translation>
+    </message>
+    <message>
+        <source>&amp;Change</source>
+        <translation>変更(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Choose another version or procedure</source>
+        <translation>別のバージョンまたは手順を選択します</translation>
+    </message>
+    <message>
+        <source>In short</source>
+        <translation>概要</translation>
+    </message>
+    <message>
+        <source>Try on a Copy…</source>
+        <translation>コピーで試行…</translation>
+    </message>
+    <message>
+        <source>Measure the migrations on a backup, away from production</source>
+        <translation>本番環境とは別に、バックアップを使ってマイグレーションを計測します</translation>
+    </message>
+    <message>
+        <source>&amp;Step by Step</source>
+        <translation>1ステップずつ(&amp;S)</translation>
+    </message>
+    <message>
+        <source>R&amp;un Anyway…</source>
+        <translation>それでも実行(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>R&amp;un the Upgrade…</source>
+        <translation>アップグレードを実行(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>R&amp;un…</source>
+        <translation>実行(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Shows all commands, asks once, and then runs them</source>
+        <translation>すべてのコマンドを表示し、一度だけ確認してから実行します</translation>
+    </message>
+    <message>
+        <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
+        <translation>ステップを実行するには ssh ログインが必要です。セットアップで追加してください。</translation>
+    </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>自動実行が停止しました。%1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>自動実行は回答を待っています。</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcallがログインを確認しています</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcallがステップを実行中です。想定外のことがあれば停止します</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>残り%1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1（一時停止中）</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Some conditions could not be checked.</source>
+        <translation>%1に完了しました。確認できなかった条件があります。</translation>
     </message>
 </context>
 <context>
@@ -22322,6 +22716,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Don&apos;t know</source>
         <translation>不明</translation>
     </message>
+    <message>
+        <source>Quotation</source>
+        <translation>引用</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideSession</name>
@@ -22354,33 +22752,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Up and Down read line by line.</source>
         <translation>上下キーで 1 行ずつ読み上げます。</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideStepsModel</name>
-    <message>
-        <source>Prepare</source>
-        <translation>準備</translation>
-    </message>
-    <message>
-        <source>Finish</source>
-        <translation>仕上げ</translation>
-    </message>
-    <message>
-        <source>Done, with an overridden condition</source>
-        <translation>完了（条件のスキップあり）</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>完了</translation>
-    </message>
-    <message>
-        <source>Current step</source>
-        <translation>現在のステップ</translation>
-    </message>
-    <message>
-        <source>To come</source>
-        <translation>未着手</translation>
     </message>
 </context>
 <context>
