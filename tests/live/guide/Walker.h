@@ -3,6 +3,7 @@
 #pragma once
 
 #include "WalkedHosts.h"
+#include "WalkedWords.h"
 #include "guide/plan/Preparation.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RunProofs.h"
@@ -159,7 +160,7 @@ private:
     {
         const Result<ProcedurePlan> back = planRollback(state(), *m_bench.cluster.last);
         if (back)
-            expectTrueAccount(back.value());
+            m_words.expectTrueAccount(back.value(), m_schemaBefore);
         else if (back.error().code != u"rollback.nothing")
             fault(1, u"there is no way back: "_s + back.error().message);
         std::ignore = rollout().abort(u"rollback"_s);
@@ -233,8 +234,8 @@ private:
         const RunStop *stop = m_goAhead->stop();
         if (!stop || state().current() == nullptr || state().current()->id != step.id)
             return true;
-        expectTrue(stop->advice.headline);
-        expectTrueOfUsers();
+        m_words.expectTrue(stop->advice.headline);
+        m_words.expectTrueOfUsers();
         if (stop->isPersonsTurn()) {
             if (stop->kind != RunStop::Kind::YourTurn)
                 fault(5, u"it asks in %1 what it did not announce: %2"_s.arg(step.id, stop->advice.headline.english()));
@@ -293,7 +294,7 @@ private:
         if (!step.commands.empty())
             stepsWithCommands << step.id;
         for (const GuideText &text : {step.title, step.why, step.expected, step.back.text, step.back.lost})
-            expectTrue(text);
+            m_words.expectTrue(text);
         letUsersWork(step);
         const auto &all = state().plan->steps;
         const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto &each) { return each.isSoak; });
@@ -439,12 +440,12 @@ private:
     bool isStuck()
     {
         for (const GateStatus &each : rollout().gates())
-            expectTrue(each.result.evidence);
+            m_words.expectTrue(each.result.evidence);
         if (state().isOver() || !m_isBad)
             return false;
         const std::optional<StepAdvice> stall = stallOf(rollout(), m_bench.cluster.clock.utc());
         for (const GuideText &detail : stall ? stall->details : std::vector<GuideText>())
-            expectTrue(detail);
+            m_words.expectTrue(detail);
         return !state().plan->isRollback() && (stall || !soak::holdOf(state()).isEmpty());
     }
 
@@ -472,7 +473,7 @@ private:
             (!question->isEntry && !state().current()->commands.empty() && m_runs.value(state().current()->id) >= 0))
             return;
         const Gate gate = question->gate;
-        expectTrue(gate.question);
+        m_words.expectTrue(gate.question);
         if (gate.kind == GateKind::Confirmed || (gate.kind != GateKind::Proved && !question->result.isDoubtful))
             std::ignore = rollout().confirm(gate.id);
     }
@@ -564,46 +565,6 @@ private:
             fault(3, u"users are cut off in "_s + state().current()->id);
     }
 
-    void expectTrue(const GuideText &text)
-    {
-        static const QRegularExpression Version(uR"((?<![\d.])\d+\.\d+\.\d+(?!\.?\d)|\b[Vv]ersion \d+\b(?!\.\d))"_s);
-        static const QRegularExpression Others(
-            u"other (server|node)|the others|High Availability|([Aa]ll|[Ee]very|first)( of the)? (server|node)|whole cluster"_s);
-        const QString sentence = text.english();
-        for (const QRegularExpressionMatch &match : Version.globalMatch(sentence)) {
-            if (match.captured() != WalkedHosts::Old && match.captured() != m_to)
-                fault(4, u"it speaks of another version: "_s + sentence);
-        }
-        if (m_names.size() == 1 && sentence.contains(Others))
-            fault(4, u"it speaks of other servers: "_s + sentence);
-    }
-
-    void expectTrueOfUsers()
-    {
-        const SimulatedCluster &cluster = m_bench.cluster;
-        const bool isServed = cluster.isProxyRunning && std::ranges::any_of(cluster.nodes, [](const Node &node) {
-                                  return node.isInProxy && node.isRunning;
-                              });
-        if (const QString said = usersNow(rollout()).english(); said.contains(isServed ? u"cut off" : u"are served"))
-            fault(4, u"this is not so: "_s + said);
-    }
-
-    void expectTrueAccount(const ProcedurePlan &back)
-    {
-        const WayBackNow foretold = wayBackOf(rollout());
-        const QString said = foretold.in(Wording().language());
-        if (back.hasDowntime() ? !foretold.cutsOff : foretold.cutsOff)
-            fault(4, u"this is not so of the way back from %1: %2"_s.arg(state().current()->id, said));
-        std::ranges::for_each(foretold.sentences, [this](const GuideText &text) { expectTrue(text); });
-        const bool hasMoved = m_bench.cluster.nodes.front().migrations != m_schemaBefore;
-        const QString notice = schemaNotice(back).english();
-        if (notice.contains(hasMoved ? u"has not moved" : u"has moved"))
-            fault(4, u"this is not so: "_s + notice);
-        for (const GuideText &loss :
-             lossesOf(state(), m_bench.cluster.last)) // neither release has a migration that deletes anything
-            fault(4, u"this is not lost: "_s + loss.english());
-    }
-
     const WalkedHosts::Tools &m_tools;
     const SmallDisk &m_disk;
     WalkCase m_walk;
@@ -616,6 +577,7 @@ private:
     bool m_hasFailed = false;           ///< a command of it, since the person's last word
     const ProcedureKind &m_kind;
     QString m_to;
+    WalkedWords m_words{m_bench, m_to, [this](const QString &what) { fault(4, what); }};
     QStringList m_names;
     QMap<QString, QString> m_settings;        ///< at the beginning
     QMap<QString, WalkedHosts::Files> m_left; ///< by the users of each node

@@ -228,7 +228,7 @@ void runs(const MakeStage &make)
     guide.cluster.giveGoAhead();
     guide.cluster.letRun(u"app2.start"_s);
     guide.take(u"guide-run"_s);
-    guide.cluster.done.insert(u"app2.start"_s);
+    guide.cluster.done.insert(u"app3.start"_s); // so it is not acted out
     guide.cluster.letRun();
     guide.take(u"guide-stopped"_s);
 }
