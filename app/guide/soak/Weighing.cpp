@@ -151,7 +151,9 @@ Level weighFailures(const Sample &sample, const std::vector<Tally> &usual, doubl
     if (last.count() > 0 && !isBad(last))
         return Level::Unclear;
     const Attempts broken = withoutWorst(sample.readings, &Attempts::broken);
-    if (sample.age >= (all.broken > all.count() / 2 ? 45 : Patience / 2) && isBroken(broken) && broken.broken >= 4 &&
+    // The more of it fails, the less it looks like a bad moment.
+    const double wait = all.broken > 0.9 * all.count() ? 25 : all.broken > all.count() / 2 ? 45 : Patience / 2;
+    if (sample.age >= wait && isBroken(broken) && broken.broken >= 4 &&
         surprise(broken.broken, broken.count(), pooled.broken, pooled.count()) >= 9)
         return Level::Worse;
     // The mix of activities changes with the hour, so against the past, next to nothing may work.

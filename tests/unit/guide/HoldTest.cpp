@@ -41,7 +41,7 @@ protected:
         failUploadsIf(isUpgraded);
         start(plan(u"upgrade"_s));
         EXPECT_EQ(walk(),
-                  "app1.soak: Uploads fail on app1: 24 of 24 attempts failed, against 0 of 24 without the change.");
+                  "app1.soak: Uploads fail on app1: 18 of 18 attempts failed, against 0 of 18 without the change.");
     }
     /// Drains the held node, says that the cause is fixed, and puts it back.
     void rejoinWith(const Attempts &uploads)
