@@ -83,8 +83,9 @@ void addVersionChange(const LogIndex &index, const ProcessStory &process, const 
             continue;
         }
         const bool wasRestarted = std::ranges::any_of(process.moments, [&](const auto &moment) {
-            return moment.event == RunEvent::Starts && index[moment.row].at > changedAt &&
-                   index[moment.row].at <= began;
+            // What fails after an orderly stop may be yet another version, which did not get to name itself.
+            return (moment.event == RunEvent::Starts || moment.event == RunEvent::Stops) &&
+                   index[moment.row].at > changedAt && index[moment.row].at <= began;
         });
         if (!wasRestarted && firstSeen >= changedAt && began - changedAt <= logtime::Hour) {
             finding.evidence.insert(u"versionBefore"_s, version);

@@ -150,6 +150,9 @@ TEST(LogStatements, AVersionChangeIsSaidOnlyBesideNewErrors)
               "1 app1 logged the same error 10 times: Odd; it began after the version changed from 10.11.2 to 11.0.1.");
     EXPECT_EQ(statementsOn(started(0) + logged(100, "error", "Odd") + upgrade),
               "1 app1 logged the same error 11 times: Odd.");
+    EXPECT_THAT(statementsOn(started(0) + logged(500, "info", "Server stopped") + started(510, "11.0.1") +
+                             logged(600, "info", "Server stopped") + logged(620, "error", "Odd", 10)),
+                testing::Not(testing::HasSubstr("version changed")));
 }
 
 TEST(LogStatements, FailedRequestsCountOnceAtAnyLevel)
