@@ -3143,10 +3143,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>On %1.</source>
-        <translation>Auf Version %1.</translation>
-    </message>
-    <message>
         <source>Done.</source>
         <translation>Erledigt.</translation>
     </message>
@@ -3197,6 +3193,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Later steps</source>
         <translation>Spätere Schritte</translation>
+    </message>
+    <message>
+        <source>Now on %1.</source>
+        <translation>Jetzt auf Version %1.</translation>
     </message>
 </context>
 <context>
@@ -19493,7 +19493,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollcall beginnt keinen weiteren Schritt, bis Sie es sagen.</translation>
     </message>
     <message>
-        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <source>The cause of the stop is over. Rollcall goes on when you say so.</source>
         <translation>Der Grund für den Stopp besteht nicht mehr. Rollcall fährt fort, sobald Sie es sagen.</translation>
     </message>
     <message>
@@ -19509,10 +19509,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ihre Freigabe gilt nicht für die Befehle dieses Schritts.</translation>
     </message>
     <message>
-        <source>The run has not begun, because a login does not allow it.</source>
-        <translation>Der Durchlauf hat nicht begonnen, weil ein Zugang nicht ausreicht.</translation>
-    </message>
-    <message>
         <source>Rollcall cannot run commands on {host}: {why}</source>
         <translation>Rollcall kann auf {host} keine Befehle ausführen: {why}</translation>
     </message>
@@ -19525,7 +19521,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>sudo funktioniert auf {host} nicht: {why}</translation>
     </message>
     <message>
-        <source>First, to try the logins</source>
+        <source>First, to test the logins</source>
         <translation>Zuerst, um die Zugänge zu testen</translation>
     </message>
     <message>
@@ -19553,7 +19549,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollcall führt nur diese Befehle aus, jeden Schritt, sobald es sicher ist. Bei allem Unerwarteten stoppt es. Von sich aus wiederholt es nichts und rollt nichts zurück.</translation>
     </message>
     <message>
-        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <source>If the change proves worse, Rollcall keeps users from the changed node where it can, and stops.</source>
         <translation>Erweist sich die Änderung als schlechter für die Benutzer, hält Rollcall sie nach Möglichkeit vom geänderten Knoten fern und stoppt.</translation>
     </message>
     <message>
@@ -19565,7 +19561,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Bleiben Sie in der Nähe: Bei diesen Schritten wartet der Durchlauf auf Sie</translation>
     </message>
     <message>
-        <source>It asks again before this step</source>
+        <source>Rollcall asks again before this step</source>
         <translation>Vor diesem Schritt fragt Rollcall erneut</translation>
     </message>
     <message>
@@ -19659,6 +19655,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Does {nodes} have the same shared files and limits as the other servers?</source>
         <translation>Sind gemeinsame Dateien und Grenzen auf {nodes} dieselben wie auf den anderen Servern?</translation>
+    </message>
+    <message>
+        <source>A login failed its test, before any step was run.</source>
+        <translation>Der Test eines Zugangs schlug fehl, bevor ein Schritt ausgeführt wurde.</translation>
+    </message>
+    <message>
+        <source>The run does not wait for these tasks. To do them in between, go step by step</source>
+        <translation>Der Durchlauf wartet nicht auf diese Aufgaben. Um sie zwischendurch zu erledigen, gehen Sie schrittweise vor</translation>
     </message>
 </context>
 <context>
@@ -22863,7 +22867,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Migrationen an einer Sicherung messen, abseits der Produktion</translation>
     </message>
     <message>
-        <source>&amp;Step by Step</source>
+        <source>Step &amp;by Step</source>
         <translation>Schri&amp;ttweise</translation>
     </message>
     <message>
@@ -22913,6 +22917,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Complete at %1. Some conditions could not be checked.</source>
         <translation>Abgeschlossen (%1). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
     </message>
 </context>
 <context>

@@ -3143,10 +3143,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>On %1.</source>
-        <translation>En la versión %1.</translation>
-    </message>
-    <message>
         <source>Done.</source>
         <translation>Hecho.</translation>
     </message>
@@ -3197,6 +3193,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Later steps</source>
         <translation>Pasos siguientes</translation>
+    </message>
+    <message>
+        <source>Now on %1.</source>
+        <translation>Ya en la versión %1.</translation>
     </message>
 </context>
 <context>
@@ -19493,7 +19493,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Rollcall no empezará ningún otro paso hasta que usted lo indique.</translation>
     </message>
     <message>
-        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <source>The cause of the stop is over. Rollcall goes on when you say so.</source>
         <translation>Lo que detuvo la ejecución ya ha pasado. Rollcall continuará cuando usted lo indique.</translation>
     </message>
     <message>
@@ -19509,10 +19509,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Su autorización no cubre los comandos de este paso.</translation>
     </message>
     <message>
-        <source>The run has not begun, because a login does not allow it.</source>
-        <translation>La ejecución no ha empezado porque uno de los accesos no lo permite.</translation>
-    </message>
-    <message>
         <source>Rollcall cannot run commands on {host}: {why}</source>
         <translation>Rollcall no puede ejecutar comandos en {host}: {why}</translation>
     </message>
@@ -19525,7 +19521,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>sudo no funciona en {host}: {why}</translation>
     </message>
     <message>
-        <source>First, to try the logins</source>
+        <source>First, to test the logins</source>
         <translation>Primero, para probar los accesos</translation>
     </message>
     <message>
@@ -19553,7 +19549,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Rollcall ejecuta solo estos comandos, cada paso en cuanto es seguro. Se detiene ante cualquier imprevisto y nunca reintenta ni revierte por su cuenta.</translation>
     </message>
     <message>
-        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <source>If the change proves worse, Rollcall keeps users from the changed node where it can, and stops.</source>
         <translation>Si el cambio empeora el servicio, Rollcall aparta a los usuarios del nodo modificado cuando puede y se detiene.</translation>
     </message>
     <message>
@@ -19565,7 +19561,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>No se aleje: la ejecución le espera en estos pasos</translation>
     </message>
     <message>
-        <source>It asks again before this step</source>
+        <source>Rollcall asks again before this step</source>
         <translation>Rollcall vuelve a preguntar antes de este paso</translation>
     </message>
     <message>
@@ -19659,6 +19655,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Does {nodes} have the same shared files and limits as the other servers?</source>
         <translation>¿Los archivos compartidos y los límites de {nodes} son iguales a los de los demás servidores?</translation>
+    </message>
+    <message>
+        <source>A login failed its test, before any step was run.</source>
+        <translation>La prueba de un acceso falló antes de ejecutar ningún paso.</translation>
+    </message>
+    <message>
+        <source>The run does not wait for these tasks. To do them in between, go step by step</source>
+        <translation>La ejecución no espera a estas tareas. Para hacerlas entre medias, vaya paso a paso</translation>
     </message>
 </context>
 <context>
@@ -22863,7 +22867,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Medir las migraciones en una copia de seguridad, fuera de producción</translation>
     </message>
     <message>
-        <source>&amp;Step by Step</source>
+        <source>Step &amp;by Step</source>
         <translation>&amp;Guiar paso a paso</translation>
     </message>
     <message>
@@ -22913,6 +22917,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Complete at %1. Some conditions could not be checked.</source>
         <translation>Completado (%1). Algunas condiciones no se pudieron comprobar.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Advertencias</translation>
     </message>
 </context>
 <context>

@@ -3143,10 +3143,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>On %1.</source>
-        <translation>En version %1.</translation>
-    </message>
-    <message>
         <source>Done.</source>
         <translation>Terminé.</translation>
     </message>
@@ -3197,6 +3193,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Later steps</source>
         <translation>Étapes suivantes</translation>
+    </message>
+    <message>
+        <source>Now on %1.</source>
+        <translation>Désormais en version %1.</translation>
     </message>
 </context>
 <context>
@@ -19493,7 +19493,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rollcall ne commence aucune autre étape sans votre accord.</translation>
     </message>
     <message>
-        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <source>The cause of the stop is over. Rollcall goes on when you say so.</source>
         <translation>La cause de l’arrêt a disparu. Rollcall continuera dès que vous le demanderez.</translation>
     </message>
     <message>
@@ -19509,10 +19509,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Votre accord ne couvre pas les commandes de cette étape.</translation>
     </message>
     <message>
-        <source>The run has not begun, because a login does not allow it.</source>
-        <translation>L’exécution n’a pas commencé, car l’un des accès ne le permet pas.</translation>
-    </message>
-    <message>
         <source>Rollcall cannot run commands on {host}: {why}</source>
         <translation>Rollcall ne peut pas exécuter de commandes sur {host}&#xa0;: {why}</translation>
     </message>
@@ -19525,7 +19521,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>sudo ne fonctionne pas sur {host}&#xa0;: {why}</translation>
     </message>
     <message>
-        <source>First, to try the logins</source>
+        <source>First, to test the logins</source>
         <translation>D’abord, pour tester les accès</translation>
     </message>
     <message>
@@ -19553,7 +19549,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rollcall exécute ces commandes et aucune autre, et lance chaque étape dès qu’elle est sans risque. Il s’arrête au moindre imprévu, et ne réessaie ni ne revient jamais en arrière de lui-même.</translation>
     </message>
     <message>
-        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <source>If the change proves worse, Rollcall keeps users from the changed node where it can, and stops.</source>
         <translation>Si le changement dégrade le service, Rollcall écarte si possible les utilisateurs du nœud modifié, puis s’arrête.</translation>
     </message>
     <message>
@@ -19565,7 +19561,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Restez à proximité&#xa0;: l’exécution vous attend à ces étapes</translation>
     </message>
     <message>
-        <source>It asks again before this step</source>
+        <source>Rollcall asks again before this step</source>
         <translation>Rollcall redemande votre accord avant cette étape</translation>
     </message>
     <message>
@@ -19659,6 +19655,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Does {nodes} have the same shared files and limits as the other servers?</source>
         <translation>Les fichiers partagés et les limites sont-ils les mêmes sur {nodes} que sur les autres serveurs&#xa0;?</translation>
+    </message>
+    <message>
+        <source>A login failed its test, before any step was run.</source>
+        <translation>Le test d’un accès a échoué, avant l’exécution de toute étape.</translation>
+    </message>
+    <message>
+        <source>The run does not wait for these tasks. To do them in between, go step by step</source>
+        <translation>L’exécution n’attend pas ces tâches. Pour les faire en cours de route, procédez étape par étape</translation>
     </message>
 </context>
 <context>
@@ -22863,7 +22867,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Mesurer les migrations sur une sauvegarde, à l’écart de la production</translation>
     </message>
     <message>
-        <source>&amp;Step by Step</source>
+        <source>Step &amp;by Step</source>
         <translation>&amp;Étape par étape</translation>
     </message>
     <message>
@@ -22913,6 +22917,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Complete at %1. Some conditions could not be checked.</source>
         <translation>Procédure terminée (%1). Certaines conditions n’ont pas pu être vérifiées.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Avertissements</translation>
     </message>
 </context>
 <context>

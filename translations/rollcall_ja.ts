@@ -3139,10 +3139,6 @@ Or, after step 1 and mmctl auth login:</source>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>On %1.</source>
-        <translation>%1で稼働中です。</translation>
-    </message>
-    <message>
         <source>Done.</source>
         <translation>完了しました。</translation>
     </message>
@@ -3193,6 +3189,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Later steps</source>
         <translation>以降のステップ</translation>
+    </message>
+    <message>
+        <source>Now on %1.</source>
+        <translation>%1で稼働中です。</translation>
     </message>
 </context>
 <context>
@@ -19270,7 +19270,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>指示があるまで、Rollcallは次のステップを開始しません。</translation>
     </message>
     <message>
-        <source>What stopped the run is over. Rollcall goes on when you say so.</source>
+        <source>The cause of the stop is over. Rollcall goes on when you say so.</source>
         <translation>自動実行が停止した原因は解消しました。指示があればRollcallは続行します。</translation>
     </message>
     <message>
@@ -19286,10 +19286,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>このステップのコマンドは、承認された範囲に含まれていません。</translation>
     </message>
     <message>
-        <source>The run has not begun, because a login does not allow it.</source>
-        <translation>ログインに問題があるため、自動実行は開始されていません。</translation>
-    </message>
-    <message>
         <source>Rollcall cannot run commands on {host}: {why}</source>
         <translation>Rollcallは{host}でコマンドを実行できません: {why}</translation>
     </message>
@@ -19302,7 +19298,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>{host}で sudo を使えません: {why}</translation>
     </message>
     <message>
-        <source>First, to try the logins</source>
+        <source>First, to test the logins</source>
         <translation>最初にログインを確認</translation>
     </message>
     <message>
@@ -19330,7 +19326,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Rollcallはこれらのコマンドだけを、安全を確認できたステップから順に実行します。想定外のことがあれば停止し、自動で再試行やロールバックをすることはありません。</translation>
     </message>
     <message>
-        <source>If the change proves worse for users, it keeps them from the changed node where it can, and stops.</source>
+        <source>If the change proves worse, Rollcall keeps users from the changed node where it can, and stops.</source>
         <translation>変更でサービスが悪化した場合は、可能な限りユーザーを変更済みのノードに振り分けないようにして停止します。</translation>
     </message>
     <message>
@@ -19342,7 +19338,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>次のステップでは操作を待つため、近くで待機してください</translation>
     </message>
     <message>
-        <source>It asks again before this step</source>
+        <source>Rollcall asks again before this step</source>
         <translation>次のステップの前に改めて確認します</translation>
     </message>
     <message>
@@ -19436,6 +19432,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Does {nodes} have the same shared files and limits as the other servers?</source>
         <translation>{nodes}の共有ファイルとリソース上限は他のサーバーと同じですか？</translation>
+    </message>
+    <message>
+        <source>A login failed its test, before any step was run.</source>
+        <translation>ステップを実行する前に、ログインのテストに失敗しました。</translation>
+    </message>
+    <message>
+        <source>The run does not wait for these tasks. To do them in between, go step by step</source>
+        <translation>自動実行は次のタスクを待ちません。途中で行うには、1ステップずつ進めてください</translation>
     </message>
 </context>
 <context>
@@ -22626,8 +22630,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>本番環境とは別に、バックアップを使ってマイグレーションを計測します</translation>
     </message>
     <message>
-        <source>&amp;Step by Step</source>
-        <translation>1ステップずつ(&amp;S)</translation>
+        <source>Step &amp;by Step</source>
+        <translation>1ステップずつ(&amp;B)</translation>
     </message>
     <message>
         <source>R&amp;un Anyway…</source>
@@ -22676,6 +22680,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Complete at %1. Some conditions could not be checked.</source>
         <translation>%1に完了しました。確認できなかった条件があります。</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>警告</translation>
     </message>
 </context>
 <context>

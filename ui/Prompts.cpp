@@ -67,7 +67,7 @@ QTextEdit *sectionList(const std::vector<Prompts::Confirmation::Section> &sectio
         cursor.insertText(section.heading, bold);
         for (const QString &line : section.lines) {
             cursor.insertBlock(indented);
-            cursor.insertText(line, line.startsWith(u"$ ") ? command : QTextCharFormat());
+            cursor.insertText(line, line.startsWith(u"$ ") || line.startsWith(u"> ") ? command : QTextCharFormat());
         }
     }
     list->moveCursor(QTextCursor::Start);

@@ -152,7 +152,8 @@ constexpr std::array Commands{
             "Exit status: 0 go, 1 go with warnings, 2 refused, 3 unknown.\n"
             "With --follow or --run, it is 0 only if the whole procedure is complete.\n"_L1,
         .examples = {{{"Print the plan for an upgrade"_L1, "guide production.json upgrade --to 11.7.13"_L1},
-                      {"Show all commands, ask once, and run them"_L1, "guide production.json upgrade --to 11.7.13 --run"_L1}}}},
+                      {"Show all commands, ask once, and run them"_L1,
+                       "guide production.json upgrade --to 11.7.13 --run"_L1}}}},
     CommandRow{.name = "bundle"_L1,
                .options = BundleCommand::options,
                .read = BundleCommand::readArguments,

@@ -29,7 +29,7 @@ bool askForGoAhead(const RunScope &scope, const QString &cluster, Output &output
         text += u'\n';
         add(part.heading);
         for (const QString &line : part.lines)
-            add((line.startsWith(u"$ ") ? u"    "_s : u"  "_s) + line);
+            add((RunListing::isCommand(line) ? u"    "_s : u"  "_s) + line);
     };
     std::ranges::for_each(listing.commands, addPart);
     addPart({listing.lead, {}});

@@ -409,8 +409,6 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
         options.flags << u"--trust"_s;
     if (m_wish.confirmsManual)
         options.flags << u"--confirm-manual"_s;
-    if (m_wish.runs)
-        options.flags << u"--run"_s;
     if (m_invocation.isJson)
         options.flags << u"--json"_s;
     if (m_rehearsal)

@@ -184,7 +184,7 @@ bool GuideFollow::begin()
     return !known.isOver();
 }
 
-bool GuideFollow::ask(Result<RunScope> scope, bool isOfRollback)
+bool GuideFollow::ask(Result<RunScope> scope, std::optional<ProcedurePlan> rollback)
 {
     if (!scope) {
         report(scope.error());
@@ -196,7 +196,7 @@ bool GuideFollow::ask(Result<RunScope> scope, bool isOfRollback)
             QJsonDocument(goAheadLine(scope.value(), name, m_clock.utc())).toJson(QJsonDocument::Compact) + '\n'));
     if (!askForGoAhead(scope.value(), name, m_options.isJson || m_options.isQuiet ? m_terminal.errors : m_terminal.out))
         return false;
-    m_asked = {std::move(scope).value(), isOfRollback};
+    m_asked = {std::move(scope).value(), std::move(rollback)};
     if (m_input)
         m_input->setEnabled(true);
     return true;
@@ -218,7 +218,7 @@ void GuideFollow::askForRollback()
     for (const QString &line : std::as_const(lines))
         (m_options.isJson || m_options.isQuiet ? m_terminal.errors : m_terminal.out)
             .write(QString(Wording::plain(line, 2000) + u'\n'));
-    ask(RunScope::of(back.value(), 0, *m_watch.state(), m_options.session.isRehearsal), true);
+    ask(RunScope::of(back.value(), 0, *m_watch.state(), m_options.session.isRehearsal), back.value());
 }
 
 void GuideFollow::answerGoAhead(const QString &text)
@@ -232,12 +232,16 @@ void GuideFollow::answerGoAhead(const QString &text)
             m_printer->interrupted();
         return fail({u"run.refused"_s, u"nothing was run, because the cluster's name was not given"_s});
     }
-    if (m_printer && !asked.isOfRollback) {
+    if (asked.rollback && m_printer && !m_session->isWayBack(*asked.rollback)) {
+        m_printer->say(u"A step has begun meanwhile, so the way back has changed."_s);
+        return askForRollback();
+    }
+    if (m_printer && !asked.rollback) {
         m_printer->setRunning(true, m_options.showsOutput);
         return m_session->run(std::move(asked.scope));
     }
     m_granted = std::move(asked.scope);
-    if (asked.isOfRollback) {
+    if (asked.rollback) {
         Result<RolloutSession::Options> back = m_session->turnBack();
         if (!back) {
             m_granted.reset();
@@ -261,6 +265,19 @@ void GuideFollow::answerRun(bool isAll)
         m_printer->say(u"Rollcall is running the steps already."_s);
     else
         offerRun();
+}
+
+void GuideFollow::haltRun()
+{
+    if (goAhead() && goAhead()->halt())
+        m_printer->say(u"No further step begins. Type run to go on."_s);
+}
+
+void GuideFollow::goOnByHand()
+{
+    m_options.runs = false;
+    m_session->endRun();
+    m_printer->setRunning(false, m_options.showsOutput);
 }
 
 bool GuideFollow::hasStopped() const
@@ -453,12 +470,18 @@ void GuideFollow::answer(const QString &line)
     } else if (isYes(text)) {
         answerYes();
     } else if (word == "no"_L1 || word == "n"_L1) {
-        m_printer->say(u"The guide waits. Answer when it is so, or type pause, rollback or abort."_s);
+        if (goAhead() && m_printer->asked().isEmpty())
+            haltRun();
+        else
+            m_printer->say(u"The guide waits. Answer when it is so, or type pause, rollback or abort."_s);
+    } else if (word == "step"_L1) {
+        goOnByHand();
     } else if (word == "run"_L1) {
         answerRun(rest == u"all");
     } else if (word == "output"_L1) {
         m_printer->sayOutput();
     } else if (word == "cancel"_L1) {
+        haltRun();
         m_session->runner().cancel();
     } else if (word == "abandon"_L1) {
         m_session->runner().abandon();
@@ -478,6 +501,8 @@ void GuideFollow::answer(const QString &line)
         else
             report(m_rollout->resume());
     } else if (word == "abort"_L1) {
+        if (m_session->runner().isFollowing())
+            haltRun();
         m_session->runner().dropUnsent();
         if (m_session->runner().isFollowing())
             complain(m_terminal.errors, u"a command is still running; type cancel or abandon first"_s);
@@ -494,7 +519,7 @@ void GuideFollow::answer(const QString &line)
     } else if (word.isEmpty() || word == "status"_L1) {
         m_printer->sayStatus();
     } else {
-        m_printer->say(u"yes, paste, run, run all, cancel, output, status, pause [REASON], resume, drain, halt, "
+        m_printer->say(u"yes, paste, run, run all, step, cancel, output, status, pause [REASON], resume, drain, halt, "
                        u"rollback, abort [REASON], "
                        "override CONDITION REASON"_s);
     }

@@ -69,15 +69,17 @@ private:
     struct Asked
     {
         RunScope scope;
-        bool isOfRollback = false; ///< that has not begun
+        std::optional<ProcedurePlan> rollback = {}; ///< that has not begun
     };
 
     void look();
     /// False: the scope is an error, which was reported.
-    bool ask(Result<RunScope> scope, bool isOfRollback = false);
+    bool ask(Result<RunScope> scope, std::optional<ProcedurePlan> rollback = {});
     void askForRollback();
     void answerGoAhead(const QString &text);
     void answerRun(bool isAll);
+    void haltRun();
+    void goOnByHand();
     /// With nobody to type, a run that needs a person ends the command.
     void endIfDeserted();
     GoAhead *goAhead() const { return m_session ? m_session->goAhead() : nullptr; }

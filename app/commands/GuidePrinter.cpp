@@ -112,7 +112,9 @@ GuidePrinter::GuidePrinter(Terminal terminal, Form form, const Rollout &rollout,
 
 QString GuidePrinter::commandFor(const QString &word) const
 {
-    return QStringList{m_command, word, shellWord(m_rollout->journalPath())}.join(u' ');
+    return QStringList{m_isRunning ? QString(m_command + u" --run"_s) : m_command, word,
+                       shellWord(m_rollout->journalPath())}
+        .join(u' ');
 }
 
 void GuidePrinter::interrupted()
@@ -471,6 +473,8 @@ void GuidePrinter::showStop(const RunStop &stop)
     advice.headline = {u"{lead} {reason}"_s};
     advice.headline.values = {{u"lead"_s, stop.lasts() ? u"The run has stopped."_s : u"The run is waiting."_s},
                               {u"reason"_s, stop.advice.headline.toJson()}};
+    if (m_form == Form::Quiet)
+        complain(m_terminal.errors, advice.headline.english());
     if (stop.kind == RunStop::Kind::Held)
         showComparison();
     showAdvice(stop.kind == RunStop::Kind::Held ? u"held"_s : stop.lasts() ? u"stopped"_s : u"stalled"_s, advice);
@@ -479,6 +483,8 @@ void GuidePrinter::showStop(const RunStop &stop)
     say(u"  "_s + usersNow(*m_rollout).english());
     if (!stop.lasts())
         return say(u"  It goes on by itself if this ends well."_s);
+    if (stop.kind == RunStop::Kind::Login)
+        return say(u"  Type run to try again, step to go step by step, or abort."_s);
     say(u"  What has changed so far:"_s);
     for (const GuideText &change : changesSoFar(*m_rollout))
         say(u"    "_s + change.english());
@@ -487,7 +493,8 @@ void GuidePrinter::showStop(const RunStop &stop)
     if (const WayBackNow back = wayBackOf(*m_rollout); back.isPossible)
         say(u"  Type rollback to go back. "_s + back.in(Wording().language()));
     if (stop.kind != RunStop::Kind::Held)
-        say(stop.needsRetry() ? u"  Fix the cause and type run to try again."_s : u"  Type run to go on."_s);
+        say(stop.needsRetry() ? u"  Fix the cause and type run to try again, or type step to go on by hand."_s
+                              : u"  Type run to go on."_s);
     else if (const Gate *gate = soak::comparingGate(m_rollout->state().current()))
         say(u"  Fix the cause. If the difference is intended, type: override %1 REASON"_s.arg(gate->id));
 }
@@ -515,7 +522,7 @@ void GuidePrinter::updateRun(const RunStop *stop, const StepOffer &offer, bool m
     if (mayAsk && stop && (stop->kind == RunStop::Kind::Question || (isHeld && !isDraining)))
         return showQuestion();
     m_prompt.clear();
-    m_asked = stop && stop->lasts() && m_rollout->question() ? m_rollout->question()->gate.id : QString();
+    m_asked.clear();
 }
 
 void GuidePrinter::sayOutput()

@@ -288,9 +288,11 @@ void GuidePage::rollBack()
                                    .destroys = true};
     if (scope)
         addGoAhead(question, *scope);
-    m_prompts.confirm(this, question, [this, running = QPointer(session()), scope] {
+    m_prompts.confirm(this, question, [this, running = QPointer(session()), scope, shown = back.value()] {
         if (!running)
             return;
+        if (scope && running == session() && !running->isWayBack(shown))
+            return QTimer::singleShot(0, this, &GuidePage::rollBack);
         const ClusterKey cluster = running->cluster();
         const Result<void> turned = m_guide.rollBack(cluster);
         report(turned);

@@ -164,7 +164,7 @@ void GuidePage::makeFooter()
     m_try = add(tr("Try on a Copy…"), u"guideTry"_s, tr("Measure the migrations on a backup, away from production"),
                 [this] { changeTrial(u"try"_s); });
     row->addStretch();
-    m_start = add(tr("&Step by Step"), u"guideStart"_s, {}, [this] { start(false); });
+    m_start = add(tr("Step &by Step"), u"guideStart"_s, {}, [this] { start(false); });
     m_run = add({}, u"guideRun"_s, {}, [this] { start(true); });
     m_close = add(tr("&New Procedure"), u"guideClose"_s, tr("Close this report. The journal is kept."),
                   [this] { m_guide.close(m_cluster); });
@@ -458,6 +458,8 @@ void GuidePage::sayProgress(const GuideSession &session)
                       : tr("Rollcall is running the steps, and stops at anything unexpected"));
     if (const ServingNodes serving = servingNodes(state, *m_clusters.state(m_cluster)); serving.of > 1)
         parts << tr("nodes serving: %1 of %2").arg(serving.names.size()).arg(serving.of);
+    if (session.goAhead() && areUsersCutOff(rollout))
+        parts << guide_words::text(usersNow(rollout));
     if (rollout.impact().requests > 0)
         parts << guide_words::text(rollout.impact().requestsText());
     if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))

@@ -55,7 +55,7 @@ void GuidePage::start(bool runs)
         return;
     const ProcedurePlan plan = *m_draft.steps();
     Prompts::Confirmation question{.title = guide_words::text(plan.title),
-                                   .text = runs ? QString() : tr("This is production."),
+                                   .text = runs || nameToType().isEmpty() ? QString() : tr("This is production."),
                                    .confirm = runs ? tr("&Run") : tr("&Start"),
                                    .typed = nameToType()};
     if (plan.hasDowntime() && !m_draft.outline().answers.empty())
@@ -63,6 +63,18 @@ void GuidePage::start(bool runs)
     const QStringList others =
         m_cluster.alerts() ? m_cluster.alerts()->plans().warnings(words::wording().language()) : QStringList();
     question.text = (others + QStringList{question.text}).join(u"\n\n");
+    const PlanOutline outline = m_draft.outline();
+    QStringList warnings;
+    for (const Check &check : outline.checks) {
+        if (check.result == Check::Result::Fail)
+            warnings << check.message;
+    }
+    const bool hasFailedChecks = !warnings.isEmpty();
+    if (!plan.hasDowntime() && !outline.answers.empty() && outline.answers.at(0).tone == PlanOutline::Tone::Warning)
+        warnings << outline.answers.at(0).text;
+    std::ranges::transform(outline.warnings, std::back_inserter(warnings), &PlanOutline::Line::text);
+    if (!warnings.isEmpty())
+        question.sections.push_back({tr("Warnings"), warnings});
     std::optional<RunScope> scope;
     if (runs) {
         const Result<void> possible = m_guide.isRehearsal(m_cluster) ? checkRehearsal(plan) : Result<void>();
@@ -82,7 +94,7 @@ void GuidePage::start(bool runs)
         if (scope)
             m_guide.of(cluster)->run(*scope);
     };
-    if (runs || !question.typed.isEmpty())
+    if (runs || hasFailedChecks || !others.isEmpty() || !question.typed.isEmpty())
         m_prompts.confirm(this, question, begin);
     else
         begin();

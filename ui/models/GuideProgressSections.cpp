@@ -45,7 +45,7 @@ QString resultOf(const StepStage &stage, const RolloutState &state)
     const ProcedurePlan &plan = *state.plan;
     if (stage.nodes.isEmpty())
         return effectOf(stage, plan, words::wording().language());
-    QStringList sentences{plan.kind().isUpgrade() ? GuideProgress::tr("On %1.").arg(Wording::plain(plan.to, 40))
+    QStringList sentences{plan.kind().isUpgrade() ? GuideProgress::tr("Now on %1.").arg(Wording::plain(plan.to, 40))
                                                   : GuideProgress::tr("Done.")};
     if (const Gate *gate = soak::comparingGate(&plan.steps[stage.end - 1]);
         gate && gate->nodes == stage.nodes && state.gates.contains(gate->id))
@@ -149,13 +149,13 @@ GuideSection waysOn(const GuideSession &session)
 /// Of what a person who does the step would see, what still matters while Rollcall does it.
 bool mattersInRun(const GuideSection &section, const GuideSession &session)
 {
-    static const QStringList Always{u"comparison"_s, u"errors"_s, u"due"_s, u"soak"_s};
+    static const QStringList Always{u"comparison"_s, u"errors"_s, u"soak"_s};
     const RunStop *stop = session.stop();
     if (section.id == "effect"_L1)
         return !stop && !section.rows.front().code.isEmpty();
     if (section.id == "question"_L1)
         return asksWhetherFixed(session.rollout());
-    if (section.id == "migration"_L1)
+    if (section.id == "migration"_L1 || section.id == "due"_L1)
         return !stop || stop->kind == RunStop::Kind::Slow;
     return section.isCondition || Always.contains(section.id);
 }

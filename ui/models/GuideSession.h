@@ -25,10 +25,11 @@ public:
 
     Result<RolloutSession::Options> turnBack() { return m_session->turnBack(); }
     Result<ProcedurePlan> wayBack() const { return m_session->wayBack(); }
+    bool isWayBack(const ProcedurePlan &shown) const { return m_session->isWayBack(shown); }
     /// See RolloutSession.
     Result<RunScope> scope() const { return m_session->scope(); }
     void run(RunScope shown) { m_session->run(std::move(shown)); }
-    void endRun() { m_session->endRun(); }
+    void endRun(bool isLeft = false) { m_session->endRun(isLeft); }
     GoAhead *goAhead() const { return m_session->goAhead(); }
     /// Null unless a run has stopped or waits.
     const RunStop *stop() const { return goAhead() ? goAhead()->stop() : nullptr; }

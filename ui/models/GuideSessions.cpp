@@ -167,6 +167,8 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
         return opened.error();
     forget(journal);
     // The earlier one first: its end takes back what the watch was told.
+    if (const GuideSession *earlier = of(cluster))
+        m_times.insert(m_times.begin(), pastTimesOf(earlier->state()));
     m_sessions.erase(cluster);
     GuideSession &session = *m_sessions.emplace(cluster, std::move(opened).value()).first->second;
     connect(&session, &GuideSession::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
@@ -236,7 +238,7 @@ void GuideSessions::endRuns()
         if (const QString command = resumeCommand(cluster); !command.isEmpty()) {
             QTextStream(stderr) << "rollcall: no further step begins; to go on: " << Wording::plain(command, 4000)
                                 << '\n';
-            session->endRun();
+            session->endRun(true);
         }
     }
 }

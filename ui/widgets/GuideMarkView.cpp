@@ -59,10 +59,11 @@ GuideMarkView::GuideMarkView(const Theme &theme, QWidget *parent) : QWidget(pare
 
 void GuideMarkView::setMark(GuideMark mark, bool isGoal)
 {
-    if (mark == m_mark)
+    const Tone tone = isGoal && mark == GuideMark::Waiting ? Tone::Neutral : guideTone(mark);
+    if (mark == m_mark && tone == m_tone)
         return;
     m_mark = mark;
-    m_tone = isGoal && mark == GuideMark::Waiting ? Tone::Neutral : guideTone(mark);
+    m_tone = tone;
     setAccessibleName(guideMarkWord(mark));
     update();
 }

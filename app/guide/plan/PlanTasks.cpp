@@ -31,7 +31,7 @@ std::vector<PlanTask> tasksIn(const UpgradeRule &rule)
 PlanTask openTransactionsTask()
 {
     return {
-        u"open-transactions"_s,
+        PlanTask::OpenTransactions,
         {},
         PlanTask::Due::FirstStart,
         u"A migration waits for open transactions, and users wait behind it."_s,

@@ -11,6 +11,7 @@ namespace rollcall {
 struct PlanTask
 {
     enum class Due { Before, AfterBackup, FirstStart, After };
+    static constexpr QLatin1StringView OpenTransactions{"open-transactions"};
 
     QString id; ///< of its note or rule
     Version since;

@@ -107,6 +107,13 @@ std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
     return scripts;
 }
 
+QStringList readableLines(const QString &command)
+{
+    // A line break within a value must not begin a line of its own.
+    return command.size() > 100 && !command.contains(u'\n') ? brokenIntoLines(command).split(u'\n')
+                                                            : QStringList{command};
+}
+
 QStringList commandLines(const std::vector<ProcedureCommand> &commands)
 {
     constexpr qsizetype LongCommand = 200;
@@ -115,10 +122,9 @@ QStringList commandLines(const std::vector<ProcedureCommand> &commands)
     for (const ProcedureCommand &command : commands) {
         if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
             lines.append(u"# "_s + title.english());
-        // A line break within a value must not begin a line of its own.
-        const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand && !command.run.contains(u'\n');
+        const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand;
         QString prompt = command.host + u"$ "_s;
-        for (const QString &line : isBroken ? brokenIntoLines(command.run).split(u'\n') : QStringList{command.run})
+        for (const QString &line : isBroken ? readableLines(command.run) : QStringList{command.run})
             lines.append(isBroken && line.startsWith(u'\'') && lines.last().endsWith(u'\\')
                              ? line
                              : std::exchange(prompt, QString(prompt.size(), u' ')) + line);

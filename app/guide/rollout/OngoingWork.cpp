@@ -231,11 +231,10 @@ PlannedWork OngoingWork::read(const ClusterFile &file, const QString &folder)
 {
     PlannedWork all;
     for (Author &author : authors(file, folder)) {
-        // Nobody keeps its reason up to date any more.
-        if (QJsonObject &stop = author.work.stop; !author.isRunning && !stop.isEmpty())
-            stop = author.isInForce(file, QDateTime::currentDateTimeUtc())
-                       ? QJsonObject{{u"why"_s, u"ended"_s}, {u"procedure"_s, stop.value(u"procedure")}}
-                       : QJsonObject();
+        if (!author.isRunning)
+            author.work.stop = author.isInForce(file, QDateTime::currentDateTimeUtc())
+                                   ? author.about.value(StopIfEnded).toObject()
+                                   : QJsonObject();
         if (author.isRunning || !author.work.isEmpty())
             combine(all, author.work);
     }

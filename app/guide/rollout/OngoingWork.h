@@ -25,6 +25,9 @@ struct WorkTerms
 class OngoingWork
 {
 public:
+    /// A key of `about`: what PlannedWork::stop becomes once its author is gone.
+    static constexpr QLatin1StringView StopIfEnded{"stopIfEnded"};
+
     /// `rollcall/work` among the user's data, which outlasts a logout.
     static QString usualFolder();
 

@@ -67,7 +67,8 @@ PastTimes pastTimesOf(const RolloutState &state)
         const auto first = std::ranges::find_if(state.runs, isOwn);
         const QDateTime from = first == state.runs.end() ? state.times[i].begunAt : first->startedAt;
         const QString key = paceKeyOf(step);
-        if (std::ranges::any_of(state.runs, hasFailed) ||
+        if (state.interruptedSteps.contains(step.id) || std::ranges::any_of(state.runs, hasFailed) ||
+            std::ranges::count_if(state.runs, isOwn) > std::ssize(step.commands) ||
             std::ranges::count(state.overrides, step.id, &GateOverride::step) > 0) {
             stoppedAt = {};
             continue;

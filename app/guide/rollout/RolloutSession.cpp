@@ -126,6 +126,13 @@ Result<ProcedurePlan> RolloutSession::wayBack() const
     return planRollback(latest, *m_cluster.state());
 }
 
+bool RolloutSession::isWayBack(const ProcedurePlan &shown) const
+{
+    const Result<ProcedurePlan> now = wayBack();
+    return now && std::ranges::equal(now.value().steps, shown.steps, {}, &ProcedureStep::id, &ProcedureStep::id) &&
+           lossNotices(now.value()) == lossNotices(shown) && schemaNotice(now.value()) == schemaNotice(shown);
+}
+
 Result<RunScope> RolloutSession::scope() const
 {
     return RunScope::of(*m_rollout->state().plan, m_rollout->state().step, *m_cluster.state(), m_options.isRehearsal);
@@ -149,6 +156,7 @@ void RolloutSession::run(RunScope shown)
                                                             self->m_cluster.probeNow({});
                                                     });
                              }};
+    m_leftAt.reset();
     m_goAhead =
         std::make_unique<GoAhead>(*m_rollout, m_clock, std::move(shown), std::move(hands), Wording(m_options.language));
     connect(m_goAhead.get(), &GoAhead::changed, this, [this] {
@@ -159,8 +167,9 @@ void RolloutSession::run(RunScope shown)
     Q_EMIT changed();
 }
 
-void RolloutSession::endRun()
+void RolloutSession::endRun(bool isLeft)
 {
+    m_leftAt = isLeft ? std::optional(m_rollout->state().step) : std::nullopt;
     m_goAhead.reset();
     m_logins.reset();
     publishWork();
@@ -199,16 +208,22 @@ void RolloutSession::openWork()
 void RolloutSession::publishWork()
 {
     PlannedWork planned = m_rollout->expectations();
-    if (const RunStop *stop = m_goAhead && !m_rollout->state().isOver() ? m_goAhead->stop() : nullptr)
+    const RolloutState &state = m_rollout->state();
+    if (m_leftAt && state.step > *m_leftAt + 1 && !state.plan->steps[state.step - 1].commands.empty())
+        m_leftAt.reset(); // somebody has gone on by hand
+    if (const RunStop *stop = m_goAhead && !state.isOver() ? m_goAhead->stop() : nullptr)
         planned.stop = evidenceOf(*stop, *m_rollout);
+    else if (m_leftAt && !planned.isEmpty())
+        planned.stop = evidenceOfEnd(*state.plan);
     const bool isChanged = planned != m_published;
     m_published = std::move(planned);
-    const RolloutState &state = m_rollout->state();
-    const bool isNewStep = std::exchange(m_publishedStep, state.step) != state.step;
-    if (m_work && (isChanged || isNewStep || !m_workTrouble.isEmpty())) {
-        const Result<void> written = m_work->update(
-            m_published, {{u"title"_s, state.plan->title.toJson()},
-                          {u"step"_s, state.current() ? state.current()->title.toJson() : QJsonObject()}});
+    QJsonObject about{{u"title"_s, state.plan->title.toJson()},
+                      {u"step"_s, state.current() ? state.current()->title.toJson() : QJsonObject()}};
+    if (m_goAhead || m_leftAt)
+        about.insert(OngoingWork::StopIfEnded, evidenceOfEnd(*state.plan));
+    const bool isNews = std::exchange(m_publishedAbout, about) != about;
+    if (m_work && (isChanged || isNews || !m_workTrouble.isEmpty())) {
+        const Result<void> written = m_work->update(m_published, about);
         m_workTrouble = written ? QString() : written.error().message;
     }
     if (isChanged)

@@ -63,13 +63,16 @@ public:
 
     /// The plan that turnBack() would begin now.
     Result<ProcedurePlan> wayBack() const;
+    /// Whether it still does and loses what this earlier one did. A step may begin while a person reads.
+    bool isWayBack(const ProcedurePlan &shown) const;
 
     /// What a go-ahead would cover now.
     Result<RunScope> scope() const;
     /// Call once the person has seen the scope and consented. It replaces an earlier go-ahead.
     void run(RunScope shown);
     /// From now on, each step needs its own consent again. The commands of the current one go on.
-    void endRun();
+    /// `isLeft`: the person has gone away, so work that is half done raises `upgrade.stopped`.
+    void endRun(bool isLeft = false);
     /// Null: there is none.
     GoAhead *goAhead() const { return m_goAhead.get(); }
 
@@ -106,7 +109,8 @@ private:
     QString m_workTrouble;
     QString m_dumpTrouble;
     PlannedWork m_published;
-    std::optional<std::size_t> m_publishedStep;
+    QJsonObject m_publishedAbout;
+    std::optional<std::size_t> m_leftAt; ///< the step at which the person left a run
     Options m_options;
     std::map<TargetId, TimePoint> m_probed;
 };

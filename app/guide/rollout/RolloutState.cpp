@@ -319,8 +319,11 @@ void RolloutState::take(const RolloutEvent &event)
     impact = event.impact.value_or(impact);
     if (!event.figures.isEmpty())
         figuresBefore = event.figures;
-    if (event.kind == Kind::Paused || event.kind == Kind::TakenOver)
+    if (event.kind == Kind::Paused || event.kind == Kind::TakenOver) {
         ++interruptions;
+        if (current())
+            interruptedSteps << current()->id;
+    }
     switch (event.kind) {
     case Kind::Begun:
         if (!times[step].begunAt.isValid()) // entered again: a restart since the first time still counts

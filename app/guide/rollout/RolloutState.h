@@ -133,6 +133,7 @@ struct RolloutState
     std::vector<CommandRun> runs; ///< oldest first
     Impact impact;
     int interruptions = 0; ///< how often it was paused, or resumed by another process
+    QStringList interruptedSteps;
     /// When a safety condition last failed. A node may have been put back into the proxy since.
     QDateTime unsafeAt;
 

@@ -52,6 +52,7 @@ SharedWork SharedWork::own(const ClusterFile &file, const QString &folder, const
     SharedWork all;
     for (OngoingWork::Author &author : OngoingWork::authors(file, folder)) {
         author.work.hold = author.work.stop = {};
+        author.about.remove(OngoingWork::StopIfEnded);
         author.about[u"by"] = thisUser();
         if (author.isInForce(file, now))
             all.add({author.work, QJsonArray{author.about}});

@@ -18,6 +18,8 @@ namespace {
 
 /// A step whose commands a safety condition interrupts is taken up again, but not for ever.
 constexpr int MostStarts = 3;
+/// Each begins the soak time anew, however brief it is.
+constexpr int MostDisturbances = 5;
 
 RunStop stopWith(StopKind kind, const char *text, QJsonObject values = {})
 {
@@ -48,10 +50,11 @@ void GoAhead::take(const RolloutEvent &event)
 {
     using Event = RolloutEvent::Kind;
     if (event.kind == Event::Done || event.plan) {
-        m_starts = 0;
+        m_starts = m_disturbances = 0;
         m_wantsRepeat = false;
         m_dangerSince.reset();
     }
+    m_disturbances += event.kind == Event::Disturbed ? 1 : 0;
     const bool isAnswer = event.kind == Event::Overridden || (event.kind == Event::Stated && !event.statement.proof);
     if (isAnswer || event.plan || event.kind == Event::Done || event.kind == Event::Begun ||
         event.kind == Event::Resumed ||
@@ -84,7 +87,7 @@ void GoAhead::goOn()
         acceptRuns();
     if (m_rollout.outage() && m_stop->kind != StopKind::Halted)
         m_acceptedOutage = m_rollout.outage()->since;
-    m_starts = 0;
+    m_starts = m_disturbances = 0;
     m_quietSince = m_clock.now();
     m_dangerSince.reset();
     m_stop.reset();
@@ -154,8 +157,8 @@ void GoAhead::proceed()
         if (m_stop->kind == StopKind::Failed)
             acceptRuns();
         found =
-            stopWith(StopKind::Cleared, QT_TRANSLATE_NOOP("Wording", "What stopped the run is over. Rollcall goes on "
-                                                                     "when you say so."));
+            stopWith(StopKind::Cleared,
+                     QT_TRANSLATE_NOOP("Wording", "The cause of the stop is over. Rollcall goes on when you say so."));
     }
     setStop(std::move(found));
     if (m_stop && m_stop->kind == StopKind::Held && m_rollout.canSetAside()) {
@@ -186,7 +189,9 @@ std::optional<RunStop> GoAhead::findStop()
                                           : std::max<Milliseconds>(15s, 2 * interval);
         m_dangerSince = m_dangerSince.value_or(m_clock.now());
         const bool isKnown = m_stop && m_stop->lasts() && m_stop->kind != StopKind::Halted;
-        return isKnown || m_clock.now() - *m_dangerSince >= patience ? danger : std::nullopt;
+        return isKnown || m_disturbances >= MostDisturbances || m_clock.now() - *m_dangerSince >= patience
+                   ? danger
+                   : std::nullopt;
     }
     if (std::exchange(m_dangerSince, {}))
         m_quietSince = m_clock.now();

@@ -68,6 +68,7 @@ private:
     std::size_t m_acceptedRuns = 0; ///< the person has seen how these ended
     QDateTime m_acceptedOutage;     ///< its beginning
     int m_starts = 0;               ///< of the current step's commands, since the person's last word
+    int m_disturbances = 0;         ///< of its soak, likewise
     bool m_wantsRepeat = false;
     bool m_isAnswering = false;
     QString m_rehearsing; ///< the step that was sent to the built-in cluster

@@ -15,7 +15,7 @@ LoginCheck::LoginCheck(Clock &clock, const std::vector<StepOffer::Command> &chec
 {
     m_stop.kind = RunStop::Kind::Login;
     m_stop.advice.headline.text =
-        QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "The run has not begun, because a login does not allow it."));
+        QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "A login failed its test, before any step was run."));
     for (const StepOffer::Command &check : checks) {
         auto *run = new RemoteRun(clock, QUuid::createUuid().toString(QUuid::Id128), check.remote, this);
         const auto output = std::make_shared<QByteArray>();

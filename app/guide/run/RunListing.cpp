@@ -3,6 +3,7 @@
 #include "guide/run/RunListing.h"
 
 #include "guide/gates/GateWording.h"
+#include "guide/procedure/Script.h"
 
 #include <algorithm>
 
@@ -28,7 +29,7 @@ public:
 
     RunListing::Part checks(const std::vector<StepOffer::Command> &commands) const
     {
-        RunListing::Part part{say(QT_TRANSLATE_NOOP("Wording", "First, to try the logins")), {}};
+        RunListing::Part part{say(QT_TRANSLATE_NOOP("Wording", "First, to test the logins")), {}};
         for (const StepOffer::Command &each : commands) {
             const QString jump = each.remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(each.remote.jumpHost);
             part.lines << say(QT_TRANSLATE_NOOP("Wording", "On {host} (ssh {login}):"),
@@ -61,7 +62,7 @@ public:
         for (const QString &shell : std::as_const(shells)) {
             if (std::exchange(last, hosts[shell]) != hosts[shell])
                 part.lines << on(last);
-            part.lines << u"$ "_s + shell;
+            part.lines += RunListing::linesOf(shell);
         }
         return part;
     }
@@ -82,6 +83,19 @@ private:
 
 } // namespace
 
+QStringList RunListing::linesOf(const QString &shell)
+{
+    QStringList lines = readableLines(shell);
+    for (QString &line : lines)
+        line.prepend(&line == &lines.front() ? u"$ " : u"> ");
+    return lines;
+}
+
+bool RunListing::isCommand(const QString &line)
+{
+    return line.startsWith(u"$ ") || line.startsWith(u"> ");
+}
+
 RunListing RunListing::of(const RunScope &scope, const Wording::Language &language)
 {
     Lister lister(language);
@@ -95,9 +109,10 @@ RunListing RunListing::of(const RunScope &scope, const Wording::Language &langua
                                            "or rolls back by itself."));
     if (!scope.onHold.empty())
         listing.lead +=
-            u' ' + lister.say(QT_TRANSLATE_NOOP(
-                       "Wording", "If the change proves worse for users, it keeps them from the changed node "
-                                  "where it can, and stops."));
+            u' ' +
+            lister.say(QT_TRANSLATE_NOOP(
+                "Wording",
+                "If the change proves worse, Rollcall keeps users from the changed node where it can, and stops."));
     for (const Gate &gate : scope.questions)
         listing.questions << gate.question.in(language);
     const auto remark = [&](const char *heading, const QStringList &lines) {
@@ -108,11 +123,22 @@ RunListing RunListing::of(const RunScope &scope, const Wording::Language &langua
     for (const Gate &gate : scope.unseen)
         unseen << conditionText(gate, language);
     remark(QT_TRANSLATE_NOOP("Wording", "The run goes on without these checks if Rollcall cannot see them"), unseen);
+    QStringList tasks;
+    for (const PlanTask &task : scope.tasks) {
+        QStringList sentences{task.title, task.action};
+        if (!task.condition.isEmpty())
+            sentences.prepend(
+                lister.say(QT_TRANSLATE_NOOP("Wording", "Only for: {value}."), {{u"value"_s, task.condition}}));
+        tasks << sentences.join(u' ') << task.sql.split(u'\n', Qt::SkipEmptyParts);
+    }
+    remark(
+        QT_TRANSLATE_NOOP("Wording", "The run does not wait for these tasks. To do them in between, go step by step"),
+        tasks);
     QStringList yours;
     for (const RunScope::Step &step : scope.yours)
         yours << lister.titleOf(step);
     remark(QT_TRANSLATE_NOOP("Wording", "Stay close: the run waits for you at these steps"), yours);
-    remark(QT_TRANSLATE_NOOP("Wording", "It asks again before this step"),
+    remark(QT_TRANSLATE_NOOP("Wording", "Rollcall asks again before this step"),
            scope.until ? QStringList{lister.titleOf(*scope.until)} : QStringList());
 
     if (!scope.checks.empty())

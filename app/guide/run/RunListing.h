@@ -19,6 +19,9 @@ struct RunListing
     std::vector<Part> remarks; ///< what goes unchecked, and where the person is needed
     std::vector<Part> commands;
 
+    /// After the prompts of a shell: `$ `, and `> ` where a long command goes on.
+    static QStringList linesOf(const QString &shell);
+    static bool isCommand(const QString &line);
     static RunListing of(const RunScope &scope, const Wording::Language &language);
 };
 

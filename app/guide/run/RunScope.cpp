@@ -81,6 +81,11 @@ public:
                 addIfUnseen(gate, first);
             }
         }
+        const bool checksTransactions = std::ranges::count(step.entry, GateKind::NoOpenTransactions, &Gate::kind) > 0;
+        for (const PlanTask &task : tasksAt(m_plan, index)) {
+            if (task.due != PlanTask::Due::Before && !(checksTransactions && task.id == PlanTask::OpenTransactions))
+                scope.tasks.push_back(task);
+        }
         if (needsPerson && !scope.isRehearsal && !soak::isAside(step))
             scope.yours.push_back({step.id, index + 1, step.title, {}});
         if (!soak::canSetAside(m_plan, step))

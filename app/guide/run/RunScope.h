@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/plan/PlanTasks.h"
 #include "guide/rollout/StepRunner.h"
 
 namespace rollcall {
@@ -24,6 +25,7 @@ struct RunScope
     std::optional<Step> until = {};   ///< where it asks again; without commands
     std::vector<Gate> questions = {}; ///< the go-ahead answers them with yes
     std::vector<Gate> unseen = {};    ///< one of each kind that the run goes on without, if it cannot be seen
+    std::vector<PlanTask> tasks = {}; ///< of the upgrade notes that fall due while it runs
     bool isRehearsal = false;         ///< the built-in cluster acts the steps out, and no command runs
 
     /// What is left of a plan from that step on. `run.nothing`: Rollcall can run none of it.

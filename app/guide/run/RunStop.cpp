@@ -21,6 +21,11 @@ using Verdict = GateResult::Verdict;
 
 namespace {
 
+QString kindWordOf(const ProcedurePlan &plan)
+{
+    return plan.kind().isUpgrade() ? u"upgrade"_s : plan.procedure;
+}
+
 QString endOf(const QString &output)
 {
     constexpr int Lines = 20;
@@ -134,7 +139,7 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
         return RunStop{StopKind::Slow, {guideText("{cause}", {{u"cause"_s, rollout.trouble()}})}};
     if (const CommandRun *open = state.openRun()) {
         // A dump or a download takes as long as it takes.
-        if (quiet <= limit || (step->worked.isEmpty() && trouble.isEmpty()))
+        if (quiet <= limit || (step->worked.isEmpty() && step->drained.isEmpty() && trouble.isEmpty()))
             return std::nullopt;
         StepAdvice advice{outcomeText(*open)};
         if (!trouble.isEmpty())
@@ -163,13 +168,13 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
 QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
 {
     static const std::map<StopKind, QLatin1StringView> Words{
-        {StopKind::Login, "login"_L1},     {StopKind::Failed, "failed"_L1},    {StopKind::NoStart, "no-start"_L1},
-        {StopKind::Stalled, "stalled"_L1}, {StopKind::Unsafe, "unsafe"_L1},    {StopKind::Cleared, "cleared"_L1},
-        {StopKind::Slow, "slow"_L1},       {StopKind::Question, "question"_L1}};
+        {StopKind::Login, "login"_L1},     {StopKind::Failed, "failed"_L1},     {StopKind::NoStart, "no-start"_L1},
+        {StopKind::Stalled, "stalled"_L1}, {StopKind::Unsafe, "unsafe"_L1},     {StopKind::Cleared, "cleared"_L1},
+        {StopKind::Slow, "slow"_L1},       {StopKind::Question, "question"_L1}, {StopKind::AsksAgain, "question"_L1}};
     const RolloutState &state = rollout.state();
     const auto word = Words.find(stop.kind);
     // A question may be gone with the next answers.
-    if (word == Words.end() || (stop.kind == StopKind::Question && stop.since.secsTo(rollout.cluster()->utc) < 30))
+    if (word == Words.end() || (stop.isPersonsTurn() && stop.since.secsTo(rollout.cluster()->utc) < 30))
         return {};
     const ProcedurePlan &plan = *state.plan;
     QString detail = (stop.kind == StopKind::Login ? stop.advice.details.front() : stop.advice.headline).english();
@@ -177,7 +182,7 @@ QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
         detail = u"at the step “%1”: %2"_s.arg(step->title.english(), detail);
     QJsonObject evidence{
         {u"why"_s, word->second},
-        {u"procedure"_s, plan.kind().isUpgrade() ? u"upgrade"_s : plan.procedure},
+        {u"procedure"_s, kindWordOf(plan)},
         {u"step"_s, stop.step},
         {u"on"_s, namesValue(stop.hosts)},
         {u"detail"_s, rollout.withoutKnownSecrets(detail.endsWith(u'.') ? detail.chopped(1) : detail)}};
@@ -186,6 +191,11 @@ QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
     if (areUsersCutOff(rollout))
         evidence.insert(u"cutsOff"_s, true);
     return evidence;
+}
+
+QJsonObject evidenceOfEnd(const ProcedurePlan &plan)
+{
+    return {{u"why"_s, u"ended"_s}, {u"procedure"_s, kindWordOf(plan)}};
 }
 
 } // namespace rollcall

@@ -37,10 +37,11 @@ public:
     void expectTrueOfUsers()
     {
         const SimulatedCluster &cluster = m_bench.cluster;
-        const bool isServed = cluster.isProxyRunning && std::ranges::any_of(cluster.nodes, [](const Node &node) {
+        const bool isServed = cluster.isProxyRunning && std::ranges::any_of(cluster.nodes, [](const auto &node) {
                                   return node.isInProxy && node.isRunning;
                               });
-        if (const QString said = usersNow(*m_bench.rollout).english(); said.contains(isServed ? u"cut off" : u"are served"))
+        if (const QString said = usersNow(*m_bench.rollout).english();
+            said.contains(isServed ? u"cut off" : u"are served"))
             m_fault(u"this is not so: "_s + said);
     }
 
@@ -56,7 +57,8 @@ public:
         if (notice.contains(hasMoved ? u"has not moved" : u"has moved"))
             m_fault(u"this is not so: "_s + notice);
         for (const GuideText &loss :
-             lossesOf(m_bench.rollout->state(), m_bench.cluster.last)) // neither release has a migration that deletes anything
+             lossesOf(m_bench.rollout->state(),
+                      m_bench.cluster.last)) // neither release has a migration that deletes anything
             m_fault(u"this is not lost: "_s + loss.english());
     }
 

@@ -319,7 +319,7 @@ private:
         if (offer.commands.empty() && offer.byHand.empty())
             return true;
         for (const StepOffer::Command &each : ofRun ? offer.commands : std::vector<StepOffer::Command>()) {
-            if (!m_shown.contains(u"$ "_s + step.commands[each.index].run))
+            if (!m_shown.join(u'\n').contains(RunListing::linesOf(each.remote.shell).join(u'\n')))
                 fault(5, u"this was not shown: "_s + each.remote.shell);
         }
         if (!m_runs.contains(step.id))

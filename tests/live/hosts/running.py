@@ -6,6 +6,7 @@ import re
 import shutil
 import signal
 import time
+from datetime import datetime
 
 from live.hosts.guided import Guide, receive_alerts
 from live.hosts.machines import NEW, OLD, Site
@@ -19,6 +20,7 @@ RemainAfterExit=yes
 ExecStart=/srv/bin/systemctl start --no-block mattermost
 ExecStop=/srv/bin/systemctl stop mattermost
 """
+WEBSOCKETS = 'proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;'
 QUESTION = r'Type chat to .*run these commands'
 
 
@@ -28,6 +30,11 @@ class Uploader(User):
         connection.request('POST', '/api/v4/files', headers={
             'Authorization': f'Bearer {self.token}', 'Content-Type': 'multipart/form-data; boundary=b'},
             body='--b\r\nContent-Disposition: form-data; name="files"; filename="a"\r\n\r\ntext\r\n--b--\r\n')
+
+
+class Reader(User):
+    def ask(self, connection):
+        connection.request('GET', f'/api/v4/channels/{"c" * 26}/posts', headers={'Authorization': f'Bearer {self.token}'})
 
 
 class Scenes:
@@ -45,7 +52,7 @@ class Scenes:
             host.run('cp /srv/unit /lib/systemd/system/mattermost.service; systemctl start mattermost')
         site.publish_release()
         site.start_database()
-        start_nginx(site)
+        start_nginx(site, location=WEBSOCKETS)
         self.user = user(site)
         self.alerts = receive_alerts(site)
         self.journal = self.desktop.home / '.local/share/rollcall/guide/run.journal'
@@ -83,8 +90,9 @@ class Scenes:
         steps = {step['id']: step for step in self.events('started')[0]['plan']['steps']}
         runs = {event['run']['id']: event['run'] for event in self.events('run')}.values()
         self.assertEqual(len(runs), sum(len(step.get('commands', [])) for step in steps.values()))
+        shown = re.sub(r'\n +> +', ' ', re.sub(r"'\\\n +> '", '', guide.shown))
         for run in runs:
-            self.assertIn(f"$ {steps[run['step']]['commands'][run['command']]['run']}\n", guide.shown)
+            self.assertIn(f"$ {steps[run['step']]['commands'][run['command']]['run']}\n", shown)
         progress = guide.text[len(guide.shown):].partition('complete\n')[0].splitlines()
         self.assertEqual(len(progress), len(steps) + 3, progress)
         print(f'{len(runs)} commands, {len(self.user.results)} requests', end=' ', flush=True)
@@ -94,16 +102,18 @@ class Scenes:
 
     def test_a_version_that_fails_only_for_users_is_taken_out_with_nobody_there(self):
         self.open(3, user=Uploader, interval='15s')  # the default
+        Reader(self.site)  # whose requests keep working
         self.site.tell('fault new-version-breaks-uploads')
         guide = self.run_it('upgrade', '--to', NEW, '--journal', self.journal)
         guide.process.stdin.close()
         wait_for(lambda: 500 in self.user.results or guide.process.poll(), 'a failed upload', 400)
-        failing = time.monotonic()
         proxy = self.site.hosts['proxy']
         wait_for(lambda: proxy.run('grep -c " down;" /etc/nginx/sites-available/mattermost || true') == '1' and
                  len(self.events('run', 'hold1.node1.drain')) >= 4, 'the drain', 200)
-        print(f'out after {time.monotonic() - failing:.0f} s', end=' ', flush=True)
         self.assertEqual(self.end(guide), 2)
+        back_in, out = (datetime.fromisoformat(self.events('run', step)[at]['at'])
+                        for step, at in (('node1.undrain', 0), ('hold1.node1.drain', -1)))
+        print(f'in the proxy for {(out - back_in).total_seconds():.0f} s', end=' ', flush=True)
         self.assertRegex(guide.text, r'(?s)The run has stopped. \w+ fail on node1.*Users are served by node2 and')
         self.assertEqual([each['problem']['code'] for each in self.alerts if each['event'] == 'opened'],
                          ['upgrade.held'])
@@ -137,12 +147,15 @@ class Scenes:
         node.hold()
         guide = self.run_it('restart', '--soak', '1s', '--journal', self.journal)
         wait_for(node.is_busy, 'the stop')
+        guide.type('abort')
+        guide.see('No further step begins')
         guide.process.send_signal(signal.SIGINT)
         self.assertEqual(self.end(guide), 3)
         resume = guide.see(r'to go on: rollcall guide \S+ (.*)')[1].split()
         node.let_go()
         wait_for(lambda: not node.is_busy(), 'the end of the stop')
         self.assertEqual(node.jobs(), ['stop mattermost'])
+        self.assertIn('the guide was closed halfway', self.desktop.output(self.desktop.program, 'check', self.site.file))
 
         node.hold('echo Job for mattermost.service failed. >&2; exit 1')
         guide = self.run_it(*resume)
@@ -150,8 +163,20 @@ class Scenes:
                   'Done: Stop Mattermost on node1.*Type rollback.*type run to try again')
         wait_for(lambda: self.alerts, 'the alert')
         self.assertIn('has stopped: a step failed on node1', self.alerts[0]['problem']['headline'])
+        guide.type('yes')
+        guide.see('Nothing is being asked')
         self.assertEqual(len(node.jobs()), 2)
         node.let_go()
         guide.type('run')
         self.assertEqual(self.end(guide), 0, guide.text[-3000:])
         self.assertEqual(self.user.failures(), [])
+
+    def test_after_a_failure_the_person_can_go_on_by_hand(self):
+        self.open(2)
+        self.site.hosts['node1'].hold('exit 1')
+        guide = self.run_it('restart', '--journal', self.journal)
+        guide.see('type step to go on by hand')
+        guide.type('step')
+        guide.see(r'node1\$ sudo systemctl stop mattermost')
+        guide.process.send_signal(signal.SIGINT)
+        self.assertNotIn('--run', guide.see('to go on: (.*)')[1])

@@ -156,6 +156,28 @@ TEST_F(GoAheadTest, WhatBecomesUnseenLaterIsAsked)
     EXPECT_EQ(step(), u"app1.soak"_s);
 }
 
+TEST_F(GoAheadTest, TasksThatFallDueInBetweenAreListedBeforehand)
+{
+    ProcedurePlan plan = bench.plan(u"upgrade"_s);
+    rememberTasks(plan.request, {{.id = PlanTask::OpenTransactions, .since = {}, .title = {}, .action = {}}});
+    const RunListing listing =
+        RunListing::of(RunScope::of(plan, 0, *bench.cluster.last, false).value(), Wording().language());
+    EXPECT_TRUE(listing.remarks.back().heading.startsWith(u"The run does not wait for these tasks"));
+    EXPECT_TRUE(listing.remarks.back().lines.front().contains(u"let open transactions and dumps finish"));
+}
+
+TEST_F(GoAheadTest, BriefTroubleThatKeepsReturningStopsIt)
+{
+    start(u"restart"_s);
+    go(u"app1.soak"_s);
+    for (int i = 0; i < 20 && !stop(); ++i) {
+        bench.cluster.node(u"app1"_s).isRunning = i % 2 == 1;
+        pass(1);
+    }
+    EXPECT_EQ(stop(), Stop::Unsafe);
+    EXPECT_EQ(step(), u"app1.soak"_s);
+}
+
 TEST_F(GoAheadTest, NothingRunsUntilTheLoginsWork)
 {
     refusal = RunStop{Stop::Login, {{}, {guideText("no")}}};
@@ -241,8 +263,11 @@ TEST_F(GoAheadTest, AHoldDrainsTheNodeAndGoesNoFurther)
 {
     bench.cluster.breakUploadsByVersion();
     start();
+    go(u"app1.soak"_s);
+    const TimePoint inProxy = bench.cluster.clock.now();
     go();
     EXPECT_EQ(stop(), Stop::Held);
+    EXPECT_LE(bench.cluster.clock.now() - inProxy, 30s);
     pass(30);
     EXPECT_EQ(ran.last(), u"hold1.app1.drain"_s);
     EXPECT_EQ(usersNow(*bench.rollout).english(), u"Users are served by app2 and app3."_s);
@@ -280,6 +305,18 @@ TEST_F(GoAheadAlone, AServerThatDoesNotStartIsCriticalAndCanBeTriedAgain)
     run->goOn();
     go();
     EXPECT_EQ(state().phase, RolloutPhase::Completed);
+}
+
+TEST_F(GoAheadAlone, AnInterruptedStepGivesNoEstimate)
+{
+    start(u"restart"_s);
+    go(u"app1.start-again"_s);
+    ASSERT_TRUE(bench.rollout->pause());
+    pass(100);
+    ASSERT_TRUE(bench.rollout->resume());
+    go();
+    ASSERT_EQ(state().phase, RolloutPhase::Completed);
+    EXPECT_EQ(Pace::of(*state().plan, {pastTimesOf(state())}).away, std::nullopt);
 }
 
 TEST_F(GoAheadAlone, ItsTimesAreTheNextPlansEstimateOnThisSiteOnly)

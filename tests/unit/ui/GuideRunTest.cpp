@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "GuidePageFixture.h"
+#include "guide/run/RunListing.h"
 #include "ui/parts/ButtonRole.h"
 
 #include <QCheckBox>
@@ -39,7 +40,8 @@ TEST_F(GuideRunTest, OneDialogShowsTheCommandsAndTheRestGoesByItself)
     EXPECT_EQ(prompts.confirmations.front().typed, u"production"_s);
     for (const ProcedureStep &step : cluster.session().state().plan->steps) {
         for (const ProcedureCommand &command : step.commands)
-            EXPECT_TRUE(prompts.questions.front().contains(command.run)) << qPrintable(command.run);
+            EXPECT_TRUE(prompts.questions.front().contains(RunListing::linesOf(command.run).join(u'\n')))
+                << qPrintable(command.run);
     }
     cluster.letRun();
     EXPECT_EQ(cluster.session().state().phase, RolloutPhase::Completed);
@@ -91,7 +93,7 @@ TEST_F(GuideRunTest, AStopShowsTwoWaysOnAndMovesNoButton)
 TEST_F(GuideRunTest, RollingBackAsksOnceMoreWithoutTheName)
 {
     runRestart();
-    cluster.letRun(u"app1.start-again"_s);
+    cluster.letRun(u"app2.start-again"_s);
     prompts.confirms = false;
     click(u"guideRollBack"_s);
     EXPECT_EQ(cluster.session().stop(), nullptr) << "a refusal lets it go on";
@@ -102,6 +104,18 @@ TEST_F(GuideRunTest, RollingBackAsksOnceMoreWithoutTheName)
     cluster.letRun();
     EXPECT_TRUE(cluster.session().state().plan->isRollback());
     EXPECT_EQ(cluster.session().state().phase, RolloutPhase::Completed);
+    click(u"guideClose"_s);
+    EXPECT_FALSE(shows(u"Not timed on this site"_s)) << "the way forward was timed";
+}
+
+TEST_F(GuideRunTest, AWayBackThatHasChangedIsNoLongerTheOneShown)
+{
+    runRestart();
+    cluster.letRun(u"app1.stop"_s);
+    const ProcedurePlan shown = cluster.session().wayBack().value();
+    EXPECT_TRUE(cluster.session().isWayBack(shown));
+    cluster.letRun(u"app2.stop"_s);
+    EXPECT_FALSE(cluster.session().isWayBack(shown));
 }
 
 TEST_F(GuideRunTest, ClosingTheWindowBeginsNoFurtherStep)
@@ -115,6 +129,7 @@ TEST_F(GuideRunTest, ClosingTheWindowBeginsNoFurtherStep)
         cluster.sweep();
     EXPECT_EQ(cluster.step(), u"app2.drain"_s);
     EXPECT_EQ(cluster.commands, QStringList());
+    EXPECT_EQ(cluster.clusters.planned[cluster.key].stop[u"why"].toString(), u"ended"_s);
 }
 
 TEST_F(GuideRunTest, WithoutLoginsItLeadsStepByStep)
