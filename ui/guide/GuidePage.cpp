@@ -523,7 +523,7 @@ void GuidePage::showStep()
         return taken;
     };
     const auto isQuestion = [](const GuideSection &each) { return each.id == "question"_L1; };
-    const bool isWide = width() >= m_theme.unit(100);
+    const bool isWide = width() >= std::max(m_theme.unit(100), 44 * fontMetrics().height());
     m_side->setVisible(isWide);
     m_conditions->setSections(isWide ? take(std::mem_fn(&GuideSection::isCondition)) : std::vector<GuideSection>(),
                               GuideSheetView::Look::OneCard);

@@ -118,7 +118,7 @@ void GuideRowView::addLabel(const GuideRow &row, QBoxLayout &line)
     if (row.isLarge)
         return m_column->addWidget(m_label);
     line.setContentsMargins(m_theme.unit(), m_theme.unit(0.875), m_theme.unit(), m_theme.unit(0.875));
-    m_label->setFixedWidth(m_theme.unit(13));
+    m_label->setFixedWidth(std::max(m_theme.unit(13), 6 * fontMetrics().height()));
     line.insertWidget(line.count() - 1, m_label, 0, Qt::AlignTop);
     m_aside = new SheetLine(m_theme, Label::Role::Muted, this);
     m_aside->setProperty(IsReadWithRow, true);

@@ -34,7 +34,8 @@ class Uploader(User):
 
 class Reader(User):
     def ask(self, connection):
-        connection.request('GET', f'/api/v4/channels/{"c" * 26}/posts', headers={'Authorization': f'Bearer {self.token}'})
+        connection.request('GET', '/api/v4/channels/epx4cth8zfdfjm9wty7npqibre/posts',
+                           headers={'Authorization': f'Bearer {self.token}'})
 
 
 class Scenes:
