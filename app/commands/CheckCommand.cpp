@@ -24,6 +24,7 @@ static auto outcomeOf(const ClusterState &state)
                  finding.code != Code::ProxyMisconfigured)
             outcome.emplace_back(finding.code, finding.severity, finding.targets);
     }
+    std::ranges::sort(outcome); // the findings are in the order of their severity
     return outcome;
 }
 
