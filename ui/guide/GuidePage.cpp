@@ -458,12 +458,12 @@ void GuidePage::sayProgress(const GuideSession &session)
                       : tr("Rollcall is running the steps, and stops at anything unexpected"));
     if (const ServingNodes serving = servingNodes(state, *m_clusters.state(m_cluster)); serving.of > 1)
         parts << tr("nodes serving: %1 of %2").arg(serving.names.size()).arg(serving.of);
+    if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))
+        parts << tr("%1 left").arg(guide_words::range(*left));
     if (session.goAhead() && areUsersCutOff(rollout))
         parts << guide_words::text(usersNow(rollout));
     if (rollout.impact().requests > 0)
         parts << guide_words::text(rollout.impact().requestsText());
-    if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))
-        parts << tr("%1 left").arg(guide_words::range(*left));
     std::optional<StepAdvice> hazard = session.isRunning() ? std::nullopt : outageOf(rollout);
     if (!hazard && !session.isRunning() && !guide_sections::asksWhetherFixed(rollout))
         hazard = hazardOf(rollout);
