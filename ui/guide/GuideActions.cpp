@@ -21,6 +21,7 @@
 #include <QJsonDocument>
 #include <QPointer>
 #include <QRegularExpression>
+#include <QTimer>
 
 namespace rollcall {
 

@@ -7,6 +7,7 @@
 #include <QEvent>
 #include <QMimeData>
 #include <QPainter>
+#include <QTextBlock>
 #include <QTextCursor>
 #include <QtMath>
 

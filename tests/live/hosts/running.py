@@ -156,7 +156,8 @@ class Scenes:
         node.let_go()
         wait_for(lambda: not node.is_busy(), 'the end of the stop')
         self.assertEqual(node.jobs(), ['stop mattermost'])
-        self.assertIn('the guide was closed halfway', self.desktop.output(self.desktop.program, 'check', self.site.file))
+        self.assertIn('the guide was closed halfway',
+                      self.desktop.output(self.desktop.program, 'check', self.site.file))
 
         node.hold('echo Job for mattermost.service failed. >&2; exit 1')
         guide = self.run_it(*resume)
