@@ -135,7 +135,7 @@ bool RolloutSession::isWayBack(const ProcedurePlan &shown) const
 
 Result<RunScope> RolloutSession::scope() const
 {
-    return RunScope::of(*m_rollout->state().plan, m_rollout->state().step, *m_cluster.state(), m_options.isRehearsal);
+    return RunScope::ofRest(m_rollout->state(), *m_cluster.state(), m_options.isRehearsal);
 }
 
 void RolloutSession::run(RunScope shown)

@@ -160,6 +160,19 @@ Result<RunScope> RunScope::of(const ProcedurePlan &plan, std::size_t from, const
     return std::move(scope);
 }
 
+Result<RunScope> RunScope::ofRest(const RolloutState &state, const ClusterState &cluster, bool isRehearsal)
+{
+    Result<RunScope> all = of(*state.plan, state.step, cluster, isRehearsal);
+    const ProcedureStep *step = state.current();
+    if (!all || !step || !step->traits.has(PlanTrait::Reboots) || all.value().isYours(step->id) ||
+        std::ranges::count(state.runs, step->id, &CommandRun::step) == 0)
+        return all;
+    // The host may have gone and come back while nobody watched. Then only the person can tell.
+    RunScope scope = std::move(all).value();
+    scope.yours.insert(scope.yours.begin(), {step->id, state.step + 1, step->title, {}});
+    return scope;
+}
+
 const RunScope::Step *RunScope::find(const QString &step) const
 {
     if (const auto shown = std::ranges::find(steps, step, &Step::id); shown != steps.end())

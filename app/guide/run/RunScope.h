@@ -31,6 +31,8 @@ struct RunScope
     /// What is left of a plan from that step on. `run.nothing`: Rollcall can run none of it.
     static Result<RunScope> of(const ProcedurePlan &plan, std::size_t from, const ClusterState &cluster,
                                bool isRehearsal);
+    /// The same for a procedure that is under way.
+    static Result<RunScope> ofRest(const RolloutState &state, const ClusterState &cluster, bool isRehearsal);
 
     /// The step, also where a hold has inserted it again. Null: it was not shown.
     const Step *find(const QString &step) const;

@@ -260,7 +260,7 @@ private:
 
     bool giveGoAhead()
     {
-        const Result<RunScope> scope = RunScope::of(*state().plan, state().step, *m_bench.cluster.last, false);
+        const Result<RunScope> scope = RunScope::ofRest(state(), *m_bench.cluster.last, false);
         if (!scope)
             return false;
         m_shown.clear();
