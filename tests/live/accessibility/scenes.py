@@ -162,22 +162,24 @@ class Scenes(unittest.TestCase):
 
     def test_5_upgrade(self):
         """The first steps; all of them in the long run, because each node has a quiet time of a minute."""
-        self.enter('ctrl+u', 'Upgrade von 10.* auf 11')
+        self.enter('ctrl+u', 'Bereit für das Upgrade auf 11')
         self.examine()
+        desk.go_to('^Ändern')
+        desk.press('space')
         desk.go_to('^Optionen')
         desk.press('space')
         desk.go_to('^10 s')
         self.say('Down', '1 Minute')
-        self.say('Tab', 'Nach neuen Releases suchen')
-        self.say('Tab', 'Einzelheiten')
-        desk.go_to('^Wahrscheinlich umkehrbar', 'Down')
+        self.say('Tab', 'Kurz gesagt')
+        desk.go_to('Weg zurück.*Wahrscheinlich möglich', 'Down')
         desk.hear('needs a new password')
-        desk.go_to('^Upgrade starten')
-        self.say('space', 'Starten dialog')
+        desk.go_to('^Upgrade ausführen')
+        self.say('space', 'dialog')
         self.examine('dialog')
         desk.go_to('Einzelheiten')
-        self.say('Down', r'Dokumente des Herstellers|Release-Daten sind \d+ Tage alt')  # depends on today's date
-        desk.go_to('^Starten$')
+        self.say('Down', 'Migrationen|Rollcall hat|Dokumente des Herstellers|Release-Daten')
+        self.say('Escape', 'frame')
+        desk.go_to('^Schrittweise', 'shift+Tab')
         self.say('space', r'Schritt 1 von \d+')
         start = desk.mark
         wait_for(lambda: re.match('In der Übung|Ja, das ist', desk.focus.name), 'the focus on the primary button')
@@ -212,7 +214,7 @@ class Scenes(unittest.TestCase):
                 self.say('space', 'Im eingebauten Cluster ausgeführt')
             else:
                 self.say('space', 'notification')
-        desk.hear('Erledigt, wenn: Nicht im Proxy: node1', start)
+        desk.hear('Warten auf: Nicht im Proxy: node1', start)
         desk.hear(r'Nicht belegt, \S+ hat es bestätigt', start)
         if IS_LONG:
             desk.hear('Nachgewiesen', start)
