@@ -13,6 +13,8 @@
 
 namespace rollcall {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Whether the journal is only to be looked at.
