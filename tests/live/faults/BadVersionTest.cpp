@@ -37,7 +37,7 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
             .value()
             .plan(watched.watch().file(), {.procedure = u"upgrade"_s, .from = cluster.version, .to = u"11.7.9"_s})
             .value();
-    options.perform = [&watched](const ProcedurePlan &plan, const ProcedureStep &step) {
+    options.perform = [&watched](const ProcedurePlan &plan, const ProcedureStep &step, const GoAhead::Done &) {
         const QMap<QString, DemoCluster::NodeTask> tasks{
             {u"drain"_s, Drain}, {u"stop"_s, Stop}, {u"start"_s, Start}, {u"undrain"_s, Undrain}};
         if (step.name() == u"replace") {

@@ -50,7 +50,7 @@ protected:
         options.session.journal = m_folder.filePath(QString::number(m_journals));
         options.session.workFolder = m_folder.path();
         options.session.soak = 1s;
-        options.perform = [this](const ProcedurePlan &steps, const ProcedureStep &step) {
+        options.perform = [this](const ProcedurePlan &steps, const ProcedureStep &step, const GoAhead::Done &) {
             for (const QString &line : rehearsalOf(steps, step))
                 EXPECT_TRUE(DemoConsole(site->demo).obey(line).isOk) << line.toStdString();
         };
