@@ -53,6 +53,10 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     }));
     EXPECT_EQ(headlineOf(watched.state(), Wording()).toStdString(), "The upgrade is on hold: " + symptom + " on node1");
     EXPECT_EQ(diagnosisOf(watched.state())->problems.size(), 1U);
+    // The comparison with the other nodes can be certain one reading before the board is.
+    EXPECT_TRUE(flaw != "breaks-uploads" || watched.runUntil(std::chrono::seconds(20), [&watched] {
+        return userImpactOf(watched.state(), Wording()).text.contains(u"fail");
+    }));
     const UserImpact impact = userImpactOf(watched.state(), Wording());
     EXPECT_THAT(impact.level, testing::AnyOf(UserImpact::Level::Unknown, UserImpact::Level::Degraded));
     EXPECT_EQ(impact.text.contains(u"fail"), flaw == "breaks-uploads") << impact.text.toStdString();

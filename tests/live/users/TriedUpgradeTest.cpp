@@ -17,7 +17,8 @@ TEST(TriedUpgrade, NeedsNeitherTrafficNorMetrics)
     for (const UsedSite::Kind kind : {UsedSite::Quiet, UsedSite::Small}) {
         UsedSite site(kind);
         for (const auto &[result, status, text] :
-             {std::tuple("tests/fuzz/corpus/trial/good.json", 1, "measured migrations.*Go, with warnings"),
+             {std::tuple("tests/fuzz/corpus/trial/good.json", 1,
+                         "Migrations took 994 ms on the copy.*Go, with warnings"),
               {"tests/fuzz/corpus/trial/failed.json", 2, "Refused.*Migration 159"}}) {
             VirtualCommand guide(site, site.http,
                                  {u"guide"_s, site.path(), u"upgrade-with-downtime"_s, u"--trust"_s, u"--to"_s,
