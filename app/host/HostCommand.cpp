@@ -71,6 +71,8 @@ private:
                 return m_machine.install.service;
             if (name == u"path")
                 return m_machine.install.path;
+            if (name == u"composeFolder")
+                return m_machine.install.composeFiles.value(0).section(u'/', 0, -2);
             return name == u"data" && !data.isEmpty() ? data : QString();
         });
     }
