@@ -49,6 +49,8 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
             const QLatin1StringView id(row.id);
             if (id == "nodes.roles"_L1 && std::ranges::all_of(state.file->nodes, &QString::isEmpty, &Node::role))
                 continue;
+            if (id == "data.backup"_L1 && !answers.lastBackup()) // other tools' backups cannot be seen
+                continue;
             const bool refusesOne = id == "nodes.count"_L1 && (row.blocks & matters) != 0;
             if (isAlone && !refusesOne && isBeyondOneServer(state, id))
                 continue;
@@ -87,7 +89,7 @@ std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &an
 std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
                                const Wording &wording, const QString &node)
 {
-    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 10> Procedures{{
+    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 13> Procedures{{
         {"upgrade"_L1, Upgrade},
         {"upgrade-with-downtime"_L1, UpgradeWithDowntime},
         {"config-change"_L1, ConfigChange},
@@ -97,6 +99,9 @@ std::vector<Check> preflightOf(const QString &procedure, const ClusterState &sta
         {"maintain"_L1, Restart},
         {"config-repair"_L1, Restart},
         {"capture"_L1, Capture},
+        {"backup"_L1, Capture},
+        {"restore"_L1, Capture},
+        {"upgrade-database"_L1, UpgradeWithDowntime},
         {"database-failover"_L1, DatabaseFailover},
     }};
     for (const TargetStatePtr &target : state.targets) {

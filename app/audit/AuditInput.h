@@ -59,6 +59,7 @@ public:
     std::vector<const TargetState *> liveNodes() const;
     const TargetState *proxy() const; ///< null if the file has no publicUrl
     const HostFacts *host(const TargetState &node) const { return m_answers.host(node.settings.name); }
+    const Installation::Backup *lastBackup() const { return m_answers.lastBackup(); }
     const std::optional<NginxSite> &nginx() const { return m_answers.proxy(); }
     /// The current value of a product setting on this node; absent if unknown.
     std::optional<QString> setting(const TargetState &node, QLatin1StringView key) const;

@@ -102,6 +102,16 @@ HostAnswers::Taken HostAnswers::addProxy(const QString &text)
     return taken;
 }
 
+const Installation::Backup *HostAnswers::lastBackup() const
+{
+    const Installation::Backup *newest = nullptr;
+    for (const auto &[node, facts] : m_hosts) {
+        if (const auto &backup = facts.installation.lastBackup; backup && (!newest || newest->madeAt < backup->madeAt))
+            newest = &*backup;
+    }
+    return newest;
+}
+
 const HostFacts *HostAnswers::host(const QString &node) const
 {
     const auto found = m_hosts.find(printedName(node));

@@ -40,6 +40,8 @@ public:
 
     /// Null if there is no output of this host.
     const HostFacts *host(const QString &node) const;
+    /// The newest that Rollcall made and that is still there; null if no host has one.
+    const Installation::Backup *lastBackup() const;
     const std::optional<NginxSite> &proxy() const { return m_proxy; }
     bool isEmpty() const { return m_hosts.empty() && !m_proxy; }
     /// The node's name as hostCommand() prints it and as Taken::hosts contains it.

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/Installation.h"
 
+#include "base/Utc.h"
+
 #include <QRegularExpression>
+#include <algorithm>
 
 namespace rollcall {
 
@@ -51,7 +54,58 @@ void addContainer(std::vector<Installation::Container> &containers, const QStrin
                               nameIn(parts.value(3)), parts.value(4).split(u',', Qt::SkipEmptyParts)});
 }
 
+/// The lines about where the data is. Of each setting, the first counts: variables come before the file.
+bool takePlace(Installation &seen, const QString &key, const QString &value)
+{
+    const QStringList parts = value.split(u'|');
+    if (key == "store"_L1 || key == "uploads"_L1) {
+        QString &setting = key == "store"_L1 ? seen.uploadsDriver : seen.uploadsFolder;
+        setting = setting.isEmpty() ? value : setting;
+    } else if (key == "configured"_L1) {
+        if (seen.databaseName.isEmpty())
+            seen.take(u"Site.database="_s + value);
+    } else if (key == "mount"_L1) {
+        if (parts.size() == 3 && parts[2].startsWith(u'/') && seen.mounts.size() < 4 * MostServers)
+            seen.mounts.push_back({nameIn(parts[0]), parts[1], parts[2]});
+    } else if (key == "image"_L1) {
+        if (seen.imageTags.size() < qsizetype(MostServers))
+            seen.imageTags.insert(nameIn(parts[0]),
+                                  nameIn(parts.value(1).section(u'@', 0, 0).section(u'/', -1).section(u':', 1)));
+    } else if (key == "cluster"_L1) {
+        const QStringList words = value.simplified().split(u' ');
+        if (words.size() >= 6 && seen.clusters.size() < MostServers)
+            seen.clusters.push_back(
+                {versionIn(words[0]), nameIn(words[1]), words[2].toUShort(), words[3].split(u','), words[5]});
+    } else if (key == "backup"_L1) {
+        if (const qint64 seconds = parts[0].toUInt(); seconds > 0 && parts.value(2).startsWith(u'/'))
+            seen.lastBackup = {value.section(u'|', 2), QDateTime::fromSecsSinceEpoch(seconds, Utc),
+                               parts[1] == u"data.tar"};
+    } else {
+        return false;
+    }
+    return true;
+}
+
 } // namespace
+
+QString Installation::mounted(const QString &service, const QString &path) const
+{
+    const Mount *closest = nullptr;
+    for (const Mount &mount : mounts) {
+        if (mount.service == service && QString(path + u'/').startsWith(QString(mount.inside + u'/')) &&
+            (!closest || closest->inside.size() < mount.inside.size()))
+            closest = &mount;
+    }
+    return closest ? QString(closest->folder + path.mid(closest->inside.size())) : QString();
+}
+
+const Installation::Cluster *Installation::ownCluster() const
+{
+    constexpr int UsualPort = 5432;
+    const auto found = std::ranges::find(clusters, databasePort == 0 ? UsualPort : databasePort, &Cluster::port);
+    return found != clusters.end() && (databaseHost == u"localhost" || databaseHost == u"127.0.0.1") ? &*found
+                                                                                                     : nullptr;
+}
 
 bool Installation::take(const QString &line)
 {
@@ -94,7 +148,7 @@ bool Installation::take(const QString &line)
         postgres = versionIn(parts.value(0));
         databaseMiB = sizeIn(parts.value(1));
     } else {
-        return key == "servers"_L1;
+        return key == "servers"_L1 || takePlace(*this, key, value);
     }
     return true;
 }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QDateTime>
+#include <QMap>
 #include <QStringList>
 #include <optional>
 #include <vector>
@@ -30,6 +32,31 @@ struct Installation
         bool operator==(const Container &) const = default;
     };
 
+    struct Mount
+    {
+        QString service; ///< of Compose
+        QString inside;
+        QString folder; ///< on the host
+        bool operator==(const Mount &) const = default;
+    };
+    /// A PostgreSQL server from Debian's packages.
+    struct Cluster
+    {
+        QString version;
+        QString name;
+        int port = 0;
+        QStringList states; ///< `online`, `recovery`, `patroni`
+        QString folder;
+        bool operator==(const Cluster &) const = default;
+    };
+    struct Backup
+    {
+        QString folder;
+        QDateTime madeAt;
+        bool hasUploads = false;
+        bool operator==(const Backup &) const = default;
+    };
+
     std::optional<bool> hasProgram; ///< in the folder that the cluster file names
     QString folder;                 ///< that one, with links resolved
     QString owner;                  ///< of the program
@@ -47,7 +74,17 @@ struct Installation
     int databasePort = 0;
     QString postgres; ///< its version; only known if it runs on this host
     std::optional<qint64> databaseMiB;
+    QString uploadsDriver; ///< `local`, `amazons3`
+    QString uploadsFolder; ///< as in the settings: as the server sees it, and maybe relative
+    std::vector<Mount> mounts;
+    QMap<QString, QString> imageTags; ///< by service of Compose
+    std::vector<Cluster> clusters;
+    std::optional<Backup> lastBackup; ///< of those that Rollcall made
 
+    /// The host's folder for a path within this service's container; empty if it is not on a mount.
+    QString mounted(const QString &service, const QString &path) const;
+    /// The server on this host that the product uses; null if there is none, or a pooler stands between.
+    const Cluster *ownCluster() const;
     /// Returns whether the line is one of those commands'.
     bool take(const QString &line);
     bool operator==(const Installation &) const = default;

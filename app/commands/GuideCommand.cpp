@@ -12,6 +12,7 @@
 #include "guide/rollout/OtherProcedure.h"
 #include "guide/rollout/PastProcedures.h"
 #include "guide/rollout/RehearsalSender.h"
+#include "guide/rollout/Rollback.h"
 #include "health/state/SiteShape.h"
 #include "host/SshAccess.h"
 #include "trust/HostAgreement.h"
@@ -55,6 +56,7 @@ OptionRows GuideCommand::options()
 {
     return clusterOptions({
         {"to"_L1, "VERSION"_L1, "the version to upgrade to; without it, an upgrade only suggests one"_L1},
+        {"folder"_L1, "DIR"_L1, "with backup: where on the host to put it (/var/backups/mattermost)"_L1},
         {"command"_L1, "TEXT"_L1, "with maintain: your own command, to run on each node"_L1},
         {"reboot"_L1, {}, "with maintain: reboot each node"_L1},
         {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
@@ -185,8 +187,9 @@ Result<void> GuideCommand::startRound()
     }
     connect(&m_watch->watch(), &Watch::finished, this, &GuideCommand::fetchFromHosts);
     std::vector<Agreement> awaited = m_watch->awaited();
-    std::ranges::move(awaitedHostAgreements(file, m_watch->agreements(), m_wish.kind().isUpgrade()),
-                      std::back_inserter(awaited));
+    std::ranges::move(
+        awaitedHostAgreements(file, m_watch->agreements(), m_wish.kind().isUpgrade() || m_wish.kind().copiesData()),
+        std::back_inserter(awaited));
     m_question =
         TrustQuestion::ask(awaited, m_watch->agreements(), m_invocation, m_terminal, [this](bool) { begin(); });
     if (!m_question)
@@ -225,6 +228,9 @@ void GuideCommand::endAfterAlerts(int status)
 {
     using namespace std::chrono_literals;
     const Rollout *rollout = m_follow->rollout();
+    if (const auto offer = rollout ? dumpOfferOf(rollout->state()) : std::nullopt; offer && !m_invocation.isQuiet)
+        complainInLines(m_terminal.errors, u"%1\n  rollcall guide %2 restore %3 --run"_s.arg(
+                                               offer->text.english(), clusterWords(), shellWord(offer->path)));
     const bool isLeftStopped =
         status != ExitUnknown && m_follow->hasStopped() && !m_watch->watch().file().extras->notify.empty();
     if (!isLeftStopped &&
@@ -299,13 +305,11 @@ void GuideCommand::finish()
     }
     if (m_wish.kind().isRollingUpgrade() && !m_invocation.isJson && isSingleServer(*state) &&
         !findReason(prepared.plan, PlanReason::Kind::NothingToDo)) {
-        const QString cluster =
-            m_invocation.isDemo ? QString(u"--demo --product " + m_invocation.product) : shellWord(m_invocation.file);
         if (!m_invocation.isQuiet)
             m_terminal.out.write(
                 u"REFUSED: a rolling upgrade needs two nodes, and this site is one server.\n"
                 "Upgrade it with a short downtime:\n\n  rollcall guide %1 upgrade-with-downtime --to %2%3\n"_s.arg(
-                    cluster, prepared.plan.to.toString(),
+                    clusterWords(), prepared.plan.to.toString(),
                     m_trial ? QString(u" --trial " + shellWord(m_wish.trial)) : QString()));
         return end(static_cast<int>(Plan::Decision::Refuse));
     }
@@ -351,6 +355,12 @@ QString GuideCommand::clusterArgument() const
     return m_rehearsal ? u"--demo"_s : m_invocation.file;
 }
 
+QString GuideCommand::clusterWords() const
+{
+    return m_invocation.isDemo || m_rehearsal ? QString(u"--demo --product " + m_invocation.product)
+                                              : shellWord(m_invocation.file);
+}
+
 void GuideCommand::refuse(const QString &why)
 {
     if (m_invocation.isJson)
@@ -378,6 +388,13 @@ void GuideCommand::print(const Preparation &prepared, const ProcedurePlan *steps
         m_terminal.out.write(printedPlanJson(prepared, outline, steps));
     } else if (!m_invocation.isQuiet) {
         m_terminal.out.write(printedPlanText(prepared, outline, steps, m_wish.showsDetails, m_wish.runs));
+        for (const Blocker &blocker : outline.blockers) {
+            if (!blocker.firstStage.isEmpty())
+                m_terminal.out.write(
+                    u"\nFirst stage: back up, and upgrade PostgreSQL. Then plan this again.\n"
+                    "  rollcall guide %1 backup --run\n"
+                    "  rollcall guide %1 upgrade-database --to %2 --run\n"_s.arg(clusterWords(), blocker.firstStage));
+        }
         if (!m_wish.showsDetails && !m_wish.follows && !findReason(prepared.plan, PlanReason::Kind::NothingToDo))
             m_terminal.out.write(u"\n--details shows all tasks, checks, steps, commands and sources.\n"_s);
     }

@@ -46,6 +46,8 @@ private:
     void refuse(const QString &why);
     /// What stands for the cluster in commands that are shown.
     QString clusterArgument() const;
+    /// The same for a command that begins another procedure.
+    QString clusterWords() const;
     void print(const Preparation &prepared, const ProcedurePlan *steps);
     Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file);
     void perform(const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done);

@@ -21,7 +21,8 @@ bool takes(const ProcedureKind &kind, const QStringList &subjects)
         return !subjects.isEmpty();
     if (kind.subject == GuideSubject::NodeOrAll)
         return subjects.size() <= 1;
-    return subjects.size() == (kind.needsName() ? 1 : 0) && (!kind.addsNode() || subjects.front().indexOf(u'=') > 0);
+    return subjects.size() == (kind.needsName() || kind.isRestore() ? 1 : 0) &&
+           (!kind.addsNode() || subjects.front().indexOf(u'=') > 0);
 }
 
 /// The options that say what the nodes are to become.
@@ -34,6 +35,10 @@ Result<void> readChange(const CommandArguments &arguments, GuideWish &wish)
         wish.reboots = arguments.isSet(u"reboot"_s);
         if (arguments.isSet(u"command"_s) && wish.command.isEmpty())
             return usageError(u"--command takes the command to run on each node"_s);
+    } else if (wish.kind().isDatabaseUpgrade()) {
+        wish.ownVersion = to;
+        if (arguments.isSet(u"to"_s) && (to.toInt() < 10 || to.size() != 2))
+            return usageError(u"--to takes a major version of PostgreSQL, such as 17"_s);
     } else {
         wish.to = Version::parse(to);
     }
@@ -85,6 +90,9 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
     wish.isConfigInDatabase = arguments.isSet(u"config-in-database"_s);
     if (wish.isConfigInDatabase && !kind.isOfSettings())
         return usageError(u"--config-in-database only applies to config-change and config-repair"_s);
+    wish.folder = arguments.value(u"folder"_s);
+    if (arguments.isSet(u"folder"_s) && (!kind.isBackup() || !wish.resume.isEmpty() || !wish.folder.startsWith(u'/')))
+        return usageError(u"--folder takes a full path on the host, and only applies to a backup that has not begun"_s);
     if (!wish.trial.isEmpty() && (!kind.isUpgrade() || !wish.resume.isEmpty()))
         return usageError(u"--trial only applies to an upgrade that has not begun"_s);
     if ((arguments.isSet(u"command"_s) || arguments.isSet(u"reboot"_s)) &&
@@ -107,7 +115,7 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
     if (!takes(kind, wish.subjects))
         return usageError(
             u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node and "
-            u"database-failover one NAME, restart and maintain one NAME or none, and the "
+            u"database-failover one NAME, restore one BACKUP, restart and maintain one NAME or none, and the "
             "other procedures nothing"_s);
     if (const Result<void> change = readChange(arguments, wish); !change)
         return change.error();
@@ -138,6 +146,10 @@ Result<GuideRequest> GuideWish::requestFor(const ClusterFile &file) const
         choices.values.insert(u"command"_s, command);
     if (reboots)
         choices.values.insert(u"reboots"_s, u"yes"_s);
+    if (!folder.isEmpty())
+        choices.values.insert(u"backupFolder"_s, folder);
+    if (kind().subject == GuideSubject::Backup)
+        choices.values.insert(u"backup"_s, subjects.value(0));
     if (kind().subject == GuideSubject::Keys)
         choices.keys = subjects;
     if (kind().needsName())

@@ -84,6 +84,8 @@ void GuidePage::act(const QString &action, const QString &row)
         report(m_guide.resume(m_cluster, row));
     else if (action == "major"_L1)
         m_draft.allowUnknownMajor();
+    else if (action == "upgrade-database"_L1 || action == "restore"_L1)
+        reveal({.search = action + u' ' + row});
     else if (action == "hosts"_L1)
         readHosts(true);
     else if (action == "check"_L1)

@@ -3,6 +3,7 @@
 #include "ui/guide/GuideForm.h"
 
 #include "base/TypedText.h"
+#include "guide/plan/DataPlan.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Label.h"
@@ -82,6 +83,17 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent) : Q
     m_keys->setPlaceholderText(tr("ServiceSettings.SiteURL, …"));
     m_keys->setMinimumWidth(theme.unit(30));
     row.addField(tr("&Settings:"), m_keys, "guideKeys");
+    const auto addLine = [&](const QString &label, const char *name, const QString &hint, int width) {
+        auto *line = new QLineEdit(this);
+        line->setPlaceholderText(hint);
+        line->setMinimumWidth(theme.unit(width));
+        row.addField(label, line, name);
+        return line;
+    };
+    m_postgres = addLine(tr("To ve&rsion:"), "guidePostgres", QString::number(AdvisedPostgres), 6);
+    m_folder = addLine(tr("Folder on the hos&t:"), "guideFolder", u"/var/backups/mattermost"_s, 36);
+    m_backup =
+        addLine(tr("Folder or dump on the hos&t:"), "guideBackup", u"/var/backups/mattermost/mattermost-…"_s, 54);
     m_inDatabase = new QCheckBox(tr("Configuration in the &database"), this);
     m_inDatabase->setObjectName(u"guideInDatabase"_s);
     row.addWidget(m_inDatabase);
@@ -176,6 +188,10 @@ void GuideForm::connectControls()
     // At once, so that a procedure never starts with half of its command.
     connect(m_command, &QLineEdit::textEdited, this,
             [this](const QString &text) { m_draft.setValue(u"command"_s, text.trimmed()); });
+    connect(m_postgres, &QLineEdit::textEdited, &m_draft, &GuideDraft::setVersion);
+    for (const auto &[line, name] : {std::pair(m_folder, u"backupFolder"_s), {m_backup, u"backup"_s}})
+        connect(line, &QLineEdit::textEdited, this,
+                [this, key = name](const QString &text) { m_draft.setValue(key, typedValue(text)); });
     connect(m_ownVersion, &QLineEdit::textEdited, &m_draft, &GuideDraft::setVersion);
     connect(m_reboots, &QCheckBox::clicked, this,
             [this](bool isOn) { m_draft.setValue(u"reboots"_s, isOn ? u"yes"_s : QString()); });
@@ -248,7 +264,15 @@ void GuideForm::refresh()
         m_command->setText(command);
     if (typedValue(m_ownVersion->text()) != request.to)
         m_ownVersion->setText(request.to);
-    const bool hasOptions = !strategies.empty() || m_draft.steps() != nullptr;
+    for (const auto &[line, isShown, text] :
+         {std::tuple(m_postgres, request.kind().isDatabaseUpgrade(), request.to),
+          {m_folder, request.kind().isBackup(), request.values.value(u"backupFolder"_s)},
+          {m_backup, request.kind().isRestore(), request.values.value(u"backup"_s)}}) {
+        line->parentWidget()->setVisible(isShown);
+        if (typedValue(line->text()) != text)
+            line->setText(text);
+    }
+    const bool hasOptions = !strategies.empty() || (m_draft.steps() != nullptr && !request.kind().copiesData());
     m_unfold->setVisible(hasOptions);
     m_options->setVisible(hasOptions && m_unfold->isChecked());
     m_strategy->parentWidget()->setVisible(!strategies.empty());

@@ -53,6 +53,9 @@ private:
     QWidget *m_options = nullptr;
     QComboBox *m_strategy = nullptr;
     QComboBox *m_node = nullptr;
+    QLineEdit *m_postgres = nullptr;
+    QLineEdit *m_folder = nullptr;
+    QLineEdit *m_backup = nullptr;
     QLineEdit *m_keys = nullptr;
     QCheckBox *m_inDatabase = nullptr;
     QWidget *m_maintenance = nullptr;

@@ -239,7 +239,9 @@ void GuidePage::reveal(const Link &link)
     const bool isOfOne =
         link.target.isValid() && std::ranges::count(m_draft.strategies(), u"one"_s, &GuideDraft::Choice::id) > 0;
     m_draft.setStrategy(isOfOne ? u"one"_s : QString());
-    if (!words.isEmpty() && m_draft.isUpgrade())
+    if (m_draft.request().kind().isRestore() && !words.isEmpty())
+        m_draft.setValue(u"backup"_s, words.join(u' '));
+    else if (!words.isEmpty() && (m_draft.isUpgrade() || m_draft.request().kind().isDatabaseUpgrade()))
         m_draft.setVersion(words.front());
     else if (!words.isEmpty())
         m_form->setKeys(words);

@@ -104,7 +104,7 @@ void GuideDraft::chooseDefaults()
 {
     if (request().kind().isRollingUpgrade() && isSingleServer(*m_state)) // known only once it has answered
         setProcedure(UpgradeWithDowntime);
-    if (m_isVersionChosen || isMaintenance() || (!m_running && !m_request.choices.to.isEmpty()))
+    if (m_isVersionChosen || hasOwnVersion() || (!m_running && !m_request.choices.to.isEmpty()))
         return;
     const std::optional<Version> wanted = likelyVersion();
     if (wanted && std::exchange(m_request.choices.to, wanted->toString()) != wanted->toString()) {
@@ -183,10 +183,13 @@ void GuideDraft::setProcedure(const QString &id)
 {
     if (id == m_request.choices.procedure)
         return;
-    const bool wasMaintenance = isMaintenance();
+    const bool hadOwnVersion = hasOwnVersion();
     m_request.choices.procedure = id;
     m_request.choices.strategy.clear();
-    if (wasMaintenance || isMaintenance()) { // its version is optional, and of any form
+    m_request.choices.values.remove(u"backup"_s);
+    m_request.choices.values.remove(u"backupFolder"_s);
+    offerLastBackup();
+    if (hadOwnVersion || hasOwnVersion()) {
         m_request.choices.to.clear();
         m_request.choices.values.remove(u"command"_s);
         m_request.choices.values.remove(u"reboots"_s);
@@ -196,6 +199,18 @@ void GuideDraft::setProcedure(const QString &id)
     }
     m_prepared.reset();
     revise();
+}
+
+bool GuideDraft::hasOwnVersion() const
+{
+    return isMaintenance() || request().kind().isDatabaseUpgrade();
+}
+
+void GuideDraft::offerLastBackup()
+{
+    const Installation::Backup *last = m_request.answers.lastBackup();
+    if (last && request().kind().isRestore() && !request().values.contains(u"backup"_s))
+        m_request.choices.values.insert(u"backup"_s, last->folder);
 }
 
 void GuideDraft::setStrategy(const QString &id)
@@ -408,6 +423,7 @@ void GuideDraft::readHosts(HostAccess &hosts)
         m_request.answers = m_fetched;
         for (auto it = m_pasted.cbegin(); it != m_pasted.cend(); ++it)
             it.key() == "proxy"_L1 ? m_request.answers.addProxy(*it) : m_request.answers.add(it.key(), *it);
+        offerLastBackup();
         revise();
     });
     m_fetch->start();

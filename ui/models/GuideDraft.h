@@ -123,6 +123,9 @@ private:
     const ProcedureBook *book() const;
     std::vector<VersionOffer> offers() const;
     void chooseDefaults();
+    /// Whether its version is optional, and none of the product's releases.
+    bool hasOwnVersion() const;
+    void offerLastBackup();
     std::optional<Version> likelyVersion() const;
     /// After a change that outdates the steps.
     void revise();

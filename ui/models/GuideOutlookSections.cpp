@@ -52,6 +52,14 @@ QString databaseOf(const Facts &facts)
     return parts.join(u" · "_s);
 }
 
+QString lastBackupOf(const Facts &facts)
+{
+    const QDateTime at = QDateTime::fromString(facts.value(u"lastBackupAt"_s), Qt::ISODate);
+    return at.isValid()
+               ? QString(QLocale().toString(at.toLocalTime(), QLocale::ShortFormat) + u" · "_s + facts[u"lastBackup"_s])
+               : QString();
+}
+
 QString roomOf(const Facts &facts)
 {
     if (!facts.contains(u"freeMiB"_s))
@@ -89,7 +97,7 @@ GuideSection found(const GuideDraft &draft)
                                         ? GuideOutlook::tr("Found on %1").arg(Wording::plain(hosts.firstKey(), 64))
                                         : GuideOutlook::tr("Found on %1 nodes").arg(hosts.size()),
                          .actions = {{u"check"_s, GuideOutlook::tr("Check Now")}}};
-    if (hosts.isEmpty() || !draft.isUpgrade())
+    if (hosts.isEmpty() || !(draft.isUpgrade() || draft.request().kind().copiesData()))
         return section;
     const auto add = [&section](const QString &label, QStringList texts, bool isGood) {
         texts.removeAll(QString());
@@ -109,7 +117,12 @@ GuideSection found(const GuideDraft &draft)
     add(GuideOutlook::tr("Installed as"), ofAll(installationOf), !draft.reason(PlanReason::Kind::OtherInstallation));
     add(GuideOutlook::tr("Database"), {std::ranges::max(ofAll(databaseOf), {}, &QString::size)},
         !draft.reason(PlanReason::Kind::OtherDatabase) && !draft.reason(PlanReason::Kind::MinimumUnmet));
-    add(GuideOutlook::tr("Room"), {roomOf(*fullest)}, !draft.reason(PlanReason::Kind::LittleRoom));
+    if (draft.isUpgrade())
+        add(GuideOutlook::tr("Room"), {roomOf(*fullest)}, !draft.reason(PlanReason::Kind::LittleRoom));
+    add(GuideOutlook::tr("Last backup"), ofAll(lastBackupOf),
+        std::ranges::none_of(draft.checks(), [](const Check &check) {
+            return check.id == u"data.backup" && check.result != Check::Result::Pass;
+        }));
     if (!section.rows.empty() && !draft.reason(PlanReason::Kind::Untried))
         add(GuideOutlook::tr("Uploads"),
             {GuideOutlook::tr("Not part of this backup. The upgrade does not touch them.")}, false);

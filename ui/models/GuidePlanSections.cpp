@@ -216,6 +216,11 @@ private:
                 row.details.prepend(blocker.remedy);
             if (blocker.isUnknownMajor)
                 row.actions.push_back({u"major"_s, GuideSections::tr("I have read the notes; plan it anyway")});
+            if (!blocker.firstStage.isEmpty()) {
+                row.id = blocker.firstStage;
+                row.actions.push_back(
+                    {u"upgrade-database"_s, GuideSections::tr("Plan the Upgrade to PostgreSQL %1 First").arg(row.id)});
+            }
             section.rows.push_back(std::move(row));
         }
         if (section.rows.empty())

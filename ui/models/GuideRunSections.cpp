@@ -56,6 +56,8 @@ QString confirmationOf(const Gate &gate, const ProcedureStep &step)
         return GuideRuns::tr("The signature is good");
     if (step.traits.has(PlanTrait::PicksReplica) && gate.kind == GateKind::Confirmed)
         return GuideRuns::tr("Failovers are manual");
+    if (step.traits.has(PlanTrait::AsksAgain) && step.commands.empty())
+        return GuideRuns::tr("Switch to the backup");
     if (step.id == "schema"_L1)
         return GuideRuns::tr("Keep the database");
     if (isProof || gate.kind == GateKind::Confirmed)

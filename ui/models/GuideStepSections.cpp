@@ -391,6 +391,12 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
     std::vector<GuideSection> sections{{.id = u"experience"_s, .heading = GuideSections::tr("What users experienced")}};
     for (const GuideText &line : experienceOf(state))
         sections.front().rows.push_back({.text = guide_words::text(line)});
+    if (const std::optional<DumpOffer> offer = dumpOfferOf(state))
+        sections.push_back({.id = u"dump"_s,
+                            .rows = {{.id = offer->path,
+                                      .text = guide_words::text(offer->text),
+                                      .details = {Wording::plain(offer->path, 300)},
+                                      .actions = {{u"restore"_s, GuideSections::tr("Plan the Restore")}}}}});
     if (GuideSection due = tasks(*state.plan, state.plan->steps.size());
         state.phase == RolloutPhase::Completed && !due.rows.empty())
         sections.push_back(std::move(due));

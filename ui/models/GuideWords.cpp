@@ -33,6 +33,9 @@ struct Name
 constexpr std::array Procedures{
     Name{"upgrade"_L1, QT_TRANSLATE_NOOP("GuideWords", "Rolling upgrade")},
     Name{"upgrade-with-downtime"_L1, QT_TRANSLATE_NOOP("GuideWords", "Upgrade with downtime")},
+    Name{"upgrade-database"_L1, QT_TRANSLATE_NOOP("GuideWords", "Upgrade PostgreSQL")},
+    Name{"backup"_L1, QT_TRANSLATE_NOOP("GuideWords", "Back up")},
+    Name{"restore"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restore a backup")},
     Name{"config-change"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configuration change")},
     Name{"config-repair"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configuration repair")},
     Name{"restart"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restart")},

@@ -19,6 +19,21 @@ class DataChecks
     Q_DECLARE_TR_FUNCTIONS(Wording)
 
 public:
+    static Verdict backup(const AuditInput &input)
+    {
+        constexpr qint64 OldestDays = 7;
+        const Installation::Backup &last = *input.lastBackup();
+        const bool isOld = last.madeAt.addDays(OldestDays) < input.state().utc;
+        return input.say(
+            isOld ? Grade::Warn : Grade::Pass,
+            {isOld ? QT_TR_NOOP("the last backup that Rollcall made is over a week old: {time} UTC, in {folder}")
+                   : QT_TR_NOOP("the last backup that Rollcall made is from {time} UTC, in {folder}")},
+            {{"time", last.madeAt.toString(u"yyyy-MM-dd HH:mm"_s)}, {"folder", Wording::plain(last.folder, 200)}},
+            {{u"folder"_s, last.folder},
+             {u"madeAt"_s, last.madeAt.toString(Qt::ISODate)},
+             {u"uploads"_s, last.hasUploads}});
+    }
+
     static Verdict sharedFiles(const AuditInput &input)
     {
         std::set<QString> sources;
@@ -214,6 +229,12 @@ std::span<const AuditRow> dataChecks()
          .matters = Upgrade | UpgradeWithDowntime,
          .isOffline = true,
          .remedy = {QT_TRANSLATE_NOOP("Wording", "Migrate to PostgreSQL before the upgrade to Mattermost 11.")}},
+        {.id = "data.backup",
+         .source = {docs::Upgrading, "Before you begin"},
+         .judge = DataChecks::backup,
+         .matters = Upgrade | UpgradeWithDowntime,
+         .remedy = {QT_TRANSLATE_NOOP("Wording",
+                                      "Make a new one with the guide, unless another tool backs up this site.")}},
         {.id = "data.replicas",
          .source = {docs::Availability, "Master and replica configuration"},
          .judge = DataChecks::replicas},

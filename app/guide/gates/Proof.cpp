@@ -28,7 +28,7 @@ struct Row
     ProofKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 8> rows{{
+constexpr std::array<Row, 9> rows{{
     {ProofKind::DatabaseBackup, "database-backup"_L1},
     {ProofKind::MysqlBackup, "mysql-backup"_L1},
     {ProofKind::Checksum, "checksum"_L1},
@@ -36,6 +36,7 @@ constexpr std::array<Row, 8> rows{{
     {ProofKind::ProxyConfig, "proxy-config"_L1},
     {ProofKind::Checkpoint, "checkpoint"_L1},
     {ProofKind::PostgresVersion, "postgres-version"_L1},
+    {ProofKind::Losses, "losses"_L1},
     {ProofKind::Output, "output"_L1},
 }};
 
@@ -111,7 +112,11 @@ ProofResult judgeBackup(const QStringList &lines, const QString &database, const
     if (created.isEmpty() || name.isEmpty())
         return bad(QT_TRANSLATE_NOOP("Wording", "This is not the output of pg_restore -l: its head is missing."));
     // `3456; 0 16403 TABLE DATA public posts mmuser`
-    return judgeDump(name, created, capturedIn(lines, uR"(^[^;].* TABLE DATA \S+ (\S+))"_s), database, utc);
+    ProofResult result =
+        judgeDump(name, created, capturedIn(lines, uR"(^[^;].* TABLE DATA \S+ (\S+))"_s), database, utc);
+    if (const QString path = capturedIn(lines, uR"(^\s*The dump is (/.{1,290}\.dump)\s*$)"_s).value(0); !path.isEmpty())
+        result.evidence.values.insert(u"path"_s, path);
+    return result;
 }
 
 ProofResult judgeMysqlBackup(const QStringList &lines, const QString &database, const QDateTime &utc)
@@ -171,6 +176,23 @@ ProofResult judgePostgres(const QStringList &lines, const QString &least)
                : bad(QT_TRANSLATE_NOOP("Wording", "This is PostgreSQL {version}, but the upgrade needs {expected} or "
                                                   "later. Upgrade the database first."),
                      values);
+}
+
+ProofResult judgeLosses(const QStringList &lines)
+{
+    const QString found =
+        capturedIn(lines, uR"(^\s*Not in the backup: (unknown|posts=\d+ files=\d+ accounts=\d+)\s*$)"_s).value(0);
+    if (found.isEmpty())
+        return bad(QT_TRANSLATE_NOOP("Wording", "No line of this output counts what is not in the backup."));
+    if (found == "unknown"_L1)
+        return good(
+            QT_TRANSLATE_NOOP("Wording", "It is unknown how much users lose: the databases could not be compared."));
+    QJsonObject counts;
+    for (const QString &pair : found.split(u' '))
+        counts.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1).toDouble());
+    return good(QT_TRANSLATE_NOOP("Wording", "Users lose what is not in the backup. So far, that is posts: {posts}, "
+                                             "uploads: {files}, accounts: {accounts}."),
+                counts);
 }
 
 ProofResult judgeProxyConfig(const QStringList &lines)
@@ -266,6 +288,8 @@ ProofResult judgeProof(ProofKind kind, const QString &pasted, const QString &exp
         return judgeCheckpoint(lines);
     case ProofKind::PostgresVersion:
         return judgePostgres(lines, expected);
+    case ProofKind::Losses:
+        return judgeLosses(lines);
     case ProofKind::Output:
         return judgeOutput(lines, expected);
     }

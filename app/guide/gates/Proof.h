@@ -19,6 +19,7 @@ enum class ProofKind {
     MysqlBackup,      ///< the comments of a dump by `mysqldump`
     Checkpoint,       ///< `pg_controldata` of a stopped server
     PostgresVersion,  ///< as the server or its program prints it; `expected` is the least that will do
+    Losses,           ///< how much of the present database is not in a backup
     Output, ///< of any command. It has each line of `expected`; after a `!` stands what no line may begin with
 };
 QString proofKindName(ProofKind kind); ///< `database-backup`

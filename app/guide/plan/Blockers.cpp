@@ -18,7 +18,8 @@ std::vector<Blocker> blockersOf(const Preparation &prepared, const Wording &word
         if (reason.weight == PlanReason::Weight::Refusal)
             blockers.push_back({.text = PlanWording(wording).reason(reason),
                                 .source = reason.source,
-                                .isUnknownMajor = reason.kind == PlanReason::Kind::MajorUnknown});
+                                .isUnknownMajor = reason.kind == PlanReason::Kind::MajorUnknown,
+                                .firstStage = reason.values.value(QStringLiteral("firstStage"))});
     }
     for (const Check &check : distinctChecks(prepared.checks)) {
         if (check.isBlocking && check.result == Check::Result::Fail)

@@ -13,6 +13,7 @@ struct Blocker
     QString remedy = {};
     QString source = {};
     bool isUnknownMajor = false; ///< the user may override it
+    QString firstStage = {};     ///< the version of PostgreSQL to which a guided upgrade removes it
 };
 /// Those of the plan, then those of the pre-flight checks. Empty unless the decision is to refuse.
 std::vector<Blocker> blockersOf(const Preparation &prepared, const Wording &wording = Wording());

@@ -117,6 +117,15 @@ public:
         if (m_steps->kind().change == ProcedureKind::Change::Nothing)
             return {{say(QT_TRANSLATE_NOOP("Wording", "A restart leaves nothing to undo.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Is not needed"))};
+        if (m_steps->kind().isBackup())
+            return {{say(QT_TRANSLATE_NOOP("Wording", "A backup leaves nothing to undo.")), {}, Tone::Good},
+                    say(QT_TRANSLATE_NOOP("Wording", "Is not needed"))};
+        if (m_steps->kind().copiesData())
+            return {{say(QT_TRANSLATE_NOOP("Wording", "The present data is kept, so it can be rolled back. Users then "
+                                                      "lose what they wrote after the switch.")),
+                     {},
+                     Tone::Good},
+                    say(QT_TRANSLATE_NOOP("Wording", "Works"))};
         if (!m_steps->kind().isUpgrade())
             return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back step by step.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Works"))};
@@ -157,7 +166,7 @@ private:
     /// Empty if there can be none.
     QString migrations() const
     {
-        if (!m_steps->kind().isUpgrade() || (m_trial && m_trial->migrations.empty()))
+        if (!(m_steps->kind().isUpgrade() || m_steps->kind().isRestore()) || (m_trial && m_trial->migrations.empty()))
             return {};
         return m_trial ? say(QT_TRANSLATE_NOOP("Wording", "Migrations took {value} on the copy."),
                              m_trial->migrationSeconds())
@@ -168,10 +177,12 @@ private:
     {
         const PlanReason *remark = findReason(m_plan, Kind::Downtime);
         const QString text = m_words.reason(remark ? *remark : PlanReason{Kind::Downtime});
-        const bool isOneRestart =
-            m_steps && !findReason(m_plan, Kind::Untried) && m_steps->hasDowntime() &&
-            !(remark && remark->values.contains(u"alone"_s) && m_steps->nodes.size() > 1) &&
-            (m_steps->kind().isUpgrade() || m_steps->kind().change == ProcedureKind::Change::Nothing);
+        const bool isOneRestart = m_steps && !findReason(m_plan, Kind::Untried) && m_steps->hasDowntime() &&
+                                  !(remark && remark->values.contains(u"alone"_s) && m_steps->nodes.size() > 1) &&
+                                  (m_steps->kind().isUpgrade() || m_steps->kind().isRestore() ||
+                                   m_steps->kind().change == ProcedureKind::Change::Nothing);
+        if (m_steps && m_steps->kind().isDatabaseUpgrade())
+            return {{text, {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "While the data is copied"))};
         if (!isOneRestart)
             return {{text, {}, Tone::Warning}, say(QT_TRANSLATE_NOOP("Wording", "Yes"))};
         const QString last = m_pace.away

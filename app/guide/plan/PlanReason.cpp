@@ -107,6 +107,10 @@ QString PlanReason::code() const
         return u"plan.installation_unread"_s;
     case Kind::LittleRoom:
         return u"plan.little_room"_s;
+    case Kind::CannotCopy:
+        return u"plan.cannot_copy"_s;
+    case Kind::Extent:
+        return u"plan.extent"_s;
     case Kind::Downtime:
         return u"plan.downtime"_s;
     case Kind::AppsReload:

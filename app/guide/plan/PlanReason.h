@@ -69,6 +69,8 @@ struct PlanReason
         OtherDatabase,
         InstallationUnread,
         LittleRoom,
+        CannotCopy, ///< this site's data; `obstacle` says why
+        Extent,     ///< what a backup, a restore or a database's upgrade covers
     };
     /// Ascending.
     enum class Weight {
@@ -86,7 +88,10 @@ struct PlanReason
     /// `plan.nothing_to_do`
     QString code() const;
     /// Whether this remark has to be read before anything else.
-    bool isAnnouncement() const { return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair; }
+    bool isAnnouncement() const
+    {
+        return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair || kind == Kind::Extent;
+    }
     bool operator==(const PlanReason &) const = default;
 };
 

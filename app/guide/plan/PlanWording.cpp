@@ -26,6 +26,70 @@ const char *sentenceOfMismatch(const QString &what)
     return QT_TRANSLATE_NOOP("Wording", "The installation on {node} is not the one that the cluster file describes.");
 }
 
+/// The words are those of DataPlan.
+const char *sentenceOfObstacle(const QString &word)
+{
+    static const QMap<QString, const char *> sentences{
+        {u"mysql"_s, QT_TRANSLATE_NOOP("Wording", "These steps are for PostgreSQL, and this site uses MySQL.")},
+        {u"managed"_s,
+         QT_TRANSLATE_NOOP("Wording", "The database is managed by a provider or an operator, and these steps need a "
+                                      "shell on its host. Use that service's own backups and upgrades.")},
+        {u"docker"_s,
+         QT_TRANSLATE_NOOP("Wording", "These steps are for a tarball, a package or Compose. If Compose runs this "
+                                      "container, set install.composeFiles in the cluster file.")},
+        {u"patroni"_s, QT_TRANSLATE_NOOP("Wording", "Patroni manages this database, and would undo such a change. "
+                                                    "Follow Patroni's own steps for a major upgrade.")},
+        {u"replicas"_s, QT_TRANSLATE_NOOP("Wording", "This database has replicas, which cannot follow a new major "
+                                                     "version. Upgrade them together by hand, or remove them first.")},
+        {u"unread"_s, QT_TRANSLATE_NOOP("Wording", "Rollcall does not know which PostgreSQL runs. Give it an ssh login "
+                                                   "for the server, or a login to the database.")},
+        {u"not-newer"_s, QT_TRANSLATE_NOOP("Wording", "PostgreSQL {from} is running, so there is no upgrade to {to}.")},
+        {u"mount"_s,
+         QT_TRANSLATE_NOOP("Wording",
+                           "From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.")},
+        {u"no-backup"_s, QT_TRANSLATE_NOOP("Wording", "Name the backup: its folder on the host, or a dump.")},
+        {u"within"_s,
+         QT_TRANSLATE_NOOP("Wording", "The backup would lie inside a folder that it copies. Choose another folder.")},
+    };
+    return sentences.value(word, "");
+}
+
+/// Likewise.
+const char *sentenceOfExtent(const QString &word)
+{
+    static const QMap<QString, const char *> sentences{
+        {u"same-disk"_s,
+         QT_TRANSLATE_NOOP("Wording", "A backup on the same disk or machine is not enough. Copy its folder to another "
+                                      "machine. It holds passwords and all messages, unencrypted.")},
+        {u"backup"_s,
+         QT_TRANSLATE_NOOP(
+             "Wording",
+             "The backup has the database, the configuration, the uploads and the plugins. It leaves out the program, "
+             "its unit, logs, search indexes, and the proxy's configuration and certificates.")},
+        {u"backup-without-uploads"_s,
+         QT_TRANSLATE_NOOP("Wording", "The uploads are in S3 or another object store, and are not in this backup. Back "
+                                      "them up there. It also leaves out the program, its unit, logs, search indexes, "
+                                      "and the proxy's configuration and certificates.")},
+        {u"two-hosts"_s,
+         QT_TRANSLATE_NOOP(
+             "Wording",
+             "The dump stays on the database's host, in a folder of the same name. A restore needs both folders.")},
+        {u"dump"_s,
+         QT_TRANSLATE_NOOP("Wording",
+                           "Only the database is restored. Uploads, plugins and the configuration stay as they are.")},
+        {u"restore"_s,
+         QT_TRANSLATE_NOOP("Wording",
+                           "The database, the uploads, the plugins and the settings go back to the time of the backup. "
+                           "This server keeps its address, its folders and its connection to the database.")},
+        {u"restore-cluster"_s, QT_TRANSLATE_NOOP("Wording", "The database and the uploads go back to the time of the "
+                                                            "backup. The nodes keep their configuration files.")},
+        {u"all-databases"_s,
+         QT_TRANSLATE_NOOP("Wording",
+                           "Every database on this server is upgraded. Stop anything else that writes to it.")},
+    };
+    return sentences.value(word, "");
+}
+
 const char *sentenceOf(const PlanReason &reason)
 {
     using Kind = PlanReason::Kind;
@@ -218,6 +282,10 @@ const char *sentenceOf(const PlanReason &reason)
                                                   "free in the home folder on {node}.")
                    : QT_TRANSLATE_NOOP("Wording", "The new version may not fit: the running one has {need} MB, and "
                                                   "{free} MB are free in {path} on {node}.");
+    case Kind::CannotCopy:
+        return sentenceOfObstacle(reason.values.value(u"obstacle"_s));
+    case Kind::Extent:
+        return sentenceOfExtent(reason.values.value(u"what"_s));
     case Kind::LocksUnknown:
         return QT_TRANSLATE_NOOP(
             "Wording", "It is unknown whether users are cut off: a migration may lock tables that they need.");
@@ -290,6 +358,9 @@ QString PlanWording::reason(const PlanReason &reason) const
                            {reason.values.value(u"correction"_s).isEmpty()
                                 ? QT_TRANSLATE_NOOP("Wording", "Correct its key install in the cluster file.")
                                 : QT_TRANSLATE_NOOP("Wording", "Give it this key in the cluster file: {correction}")});
+    if (reason.kind == PlanReason::Kind::MinimumUnmet && reason.values.contains(u"obstacle"_s))
+        text += u' ' + phrases.text({QT_TRANSLATE_NOOP("Wording", "Rollcall cannot guide that.")}) + u' ' +
+                phrases.text({sentenceOfObstacle(reason.values[u"obstacle"_s])});
     const QString sentence = filled(text, [&reason](QStringView name) {
         const QString value = reason.values.value(name.toString());
         // A null text would leave the name of the argument in the sentence.

@@ -8,6 +8,7 @@
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
 #include "guide/plan/ConfigSource.h"
+#include "guide/plan/DataPlan.h"
 #include "guide/plan/Disruption.h"
 #include "guide/plan/Failover.h"
 #include "guide/plan/Maintaining.h"
@@ -321,6 +322,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.hasUpgradePlan = true;
         made.questions = questionsOf(made.plan, data, input.facts, wording);
         dropDenied(made.plan, request.denied);
+        if (rules.hasSteps(u"upgrade-database"_s))
+            DataPlan(state, request.answers, input.facts).offerDatabaseUpgrade(made.plan);
         addCircumstances(made.plan, state, request, wording);
         remarkOnHalfDone(made, state, input, wording);
         if (!data.releases.empty() && firstStart::isOver(state, wanted->toString()))
@@ -367,7 +370,9 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         std::erase_if(made.checks, isMendedByRepair);
     made.decision = decisionWith(made.plan, made.checks);
 
-    const Result<void> safe = refusePendingMigration(made.plan, state);
+    Result<void> safe = refusePendingMigration(made.plan, state);
+    if (safe && choices.kind().copiesData() && rules.hasSteps(choices.procedure) && !state.file->kubernetes)
+        safe = DataPlan(state, request.answers, input.facts).complete(made, choices.to, wording);
     if (const Result<void> complete = safe ? completeStage(made.stage, state) : safe; !complete) {
         made.decision = Plan::Decision::Refuse;
         made.steps = std::make_shared<const Result<ProcedurePlan>>(complete.error());

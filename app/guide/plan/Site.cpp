@@ -103,7 +103,7 @@ Reliance needsOf(const ProcedurePlan &steps, const TargetSettings &node)
                                 command.run.contains(shellWord(node.install.service));
             needs.hasFolder |=
                 command.run.contains(shellWord(node.install.path)) && node.install.kind != InstallKind::Docker;
-            needs.hasRelease |= step.traits.has(PlanTrait::Downloads);
+            needs.hasRelease |= step.traits.has(PlanTrait::Downloads) && !steps.kind().copiesData();
         }
     }
     return needs;
@@ -234,6 +234,8 @@ void Site::follow(ProcedureRequest &stage) const
             set(host.node->name, u"user"_s, server->user);
             set(host.node->name, u"group"_s, install.group.isEmpty() ? server->group : QString());
         }
+        if (!install.composeFiles.isEmpty())
+            set(host.node->name, u"configFolder"_s, seen.mounted(install.service, install.path + u"/config"_s));
         if (file.database.name.isEmpty())
             set({}, u"dbName"_s, seen.databaseName);
         stage.isConfigInDatabase |= seen.isConfigInDatabase && install.config.isEmpty();
@@ -249,7 +251,7 @@ void Site::follow(ProcedureRequest &stage) const
 
 void Site::judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const
 {
-    if (const Host *host = databaseHost())
+    if (const Host *host = databaseHost(); host && steps.step(PlanTrait::BacksUp))
         warnOfRoom(plan, host->node->name, {}, host->seen().databaseMiB, host->seen().homeFreeMiB);
     const QString &written = m_state.file->database.name;
     const auto named =
@@ -335,6 +337,10 @@ std::vector<SiteFact> Site::facts(const ClusterFacts &known) const
         add(node, "databaseName", seen.databaseName);
         add(node, "databaseMiB", number(seen.databaseMiB));
         add(node, "postgresql", seen.postgres);
+        if (seen.lastBackup) {
+            add(node, "lastBackup", seen.lastBackup->folder);
+            add(node, "lastBackupAt", seen.lastBackup->madeAt.toString(Qt::ISODate));
+        }
     }
     return facts;
 }

@@ -58,6 +58,24 @@ QJsonValue wholeStep(const QJsonObject &steps, const QString &name, int depth = 
                                                          : steps[name];
 }
 
+QJsonObject bookFile(const QString &name)
+{
+    QFile file(bookFolder() + u'/' + name);
+    return file.open(QFile::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object() : QJsonObject();
+}
+
+QJsonObject withIncluded(QJsonObject own)
+{
+    for (const QString &name : own.take(u"include").toVariant().toStringList()) {
+        QJsonObject part = bookFile(name);
+        QJsonArray procedures = part[u"procedures"].toArray();
+        procedures.prepend(u"..."_s);
+        part.insert(u"procedures", procedures);
+        own = overlaid(own, part).toObject();
+    }
+    return own;
+}
+
 } // namespace
 
 QString bookFolder()
@@ -71,16 +89,14 @@ QString bookFolder()
 
 const QJsonObject &genericBook()
 {
-    static const QJsonObject book = [] {
-        QFile file(bookFolder() + u"/generic.json"_s);
-        return file.open(QFile::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object() : QJsonObject();
-    }();
+    static const QJsonObject book = bookFile(u"generic.json"_s);
     return book;
 }
 
 QJsonObject withInherited(QJsonObject own)
 {
     const QJsonObject &base = genericBook();
+    own = withIncluded(own);
     own.insert(u"values", overlaid(base[u"values"], own.value(u"values")));
     const QJsonObject steps = overlaid(base[u"steps"], own.value(u"steps")).toObject();
     QJsonObject whole;

@@ -85,6 +85,8 @@ private:
     {
         static const QRegularExpression Form(u"\\A[A-Za-z0-9][A-Za-z0-9.+~_-]{0,63}\\z"_s);
         for (const QString &need : m_procedure.needs) {
+            if (need == "stamp"_L1)
+                return m_values->checkDataValues();
             const bool isThere = need == "from"_L1   ? Form.match(m_request.from).hasMatch()
                                  : need == "to"_L1   ? Form.match(m_request.to).hasMatch()
                                  : need == "keys"_L1 ? !m_request.keys.isEmpty()
@@ -109,7 +111,7 @@ private:
                 fault("procedure.node", u"there are too many nodes for this"_s);
                 return;
             }
-            if (isMeant(m_book.steps.at(name).when, nodes.value(0, m_nodes.order.front())))
+            if (m_values->holds(m_book.steps.at(name).when, nodes.value(0, m_nodes.order.front())))
                 addStep(name, variantOf(name, nodes), nodes, isWork ? m_round : 0);
         }
     }
@@ -118,7 +120,7 @@ private:
     {
         const StepTemplate &usual = m_book.steps.at(name);
         const auto variant = std::ranges::find_if(usual.variants, [&](const StepTemplate &each) {
-            return isMeant(each.when, nodes.value(0, m_nodes.order.front()));
+            return m_values->holds(each.when, nodes.value(0, m_nodes.order.front()));
         });
         return variant == usual.variants.end() ? usual : *variant;
     }
@@ -333,7 +335,8 @@ private:
         if (m_file.kubernetes || m_nodes.settings.size() > 1)
             return gates;
         const auto reached = std::ranges::find_if(gates, [this](const GateTemplate &each) {
-            return each.kind == GateKind::InProxy && each.of == Scope::Own && isMeant(each.when, m_nodes.order.front());
+            return each.kind == GateKind::InProxy && each.of == Scope::Own &&
+                   m_values->holds(each.when, m_nodes.order.front());
         });
         if (reached != gates.end() && m_file.hasProxy() &&
             std::ranges::count(gates, GateKind::ProxyUp, &GateTemplate::kind) == 0)
@@ -346,7 +349,7 @@ private:
     {
         std::vector<Gate> made;
         for (const GateTemplate &each : forThisSite(from)) {
-            const auto isFor = [&](const QString &node) { return isMeant(each.when, node); };
+            const auto isFor = [&](const QString &node) { return m_values->holds(each.when, node); };
             if (std::ranges::none_of(nodes.isEmpty() ? m_nodes.order : nodes, isFor) ||
                 (!each.since.isEmpty() && lastOf(each.since, nodes).isEmpty()))
                 continue;
@@ -401,7 +404,7 @@ private:
     /// The command itself, or the lines of its operation for this node. A missing operation refuses the plan.
     std::vector<Operations::Line> linesOf(const CommandTemplate &command, const QString &node)
     {
-        if (!isMeant(command.when, node))
+        if (!m_values->holds(command.when, node))
             return {};
         if (command.operation.isEmpty())
             return {{command.on, command.run}};
@@ -469,16 +472,6 @@ private:
         return on == "here"_L1 ? QString() : on;
     }
 
-    bool isMeant(const QMap<QString, QStringList> &when, const QString &node) const
-    {
-        for (auto it = when.begin(); it != when.end(); ++it) {
-            const QString value = m_values->value(it.key(), node);
-            if (!it->contains(value) && (value.isEmpty() || !it->contains("*"_L1)))
-                return false;
-        }
-        return true;
-    }
-
     QString missingValue(const QString &name, const QString &node) const
     {
         if (m_values->proxy().values.contains(name))
@@ -495,7 +488,7 @@ private:
     {
         if (line == "{command}"_L1) // the user's own, which is no word of ours
             return m_request.values.value(u"command"_s);
-        QString run = m_values->withMerge(line, node);
+        QString run = m_values->withMerge(m_values->withSnippets(line, node), node);
         if (const InstallSettings &install = m_nodes[node].install; run.contains("{asRoot}"_L1))
             run.replace("{asRoot}"_L1, install.kind == InstallSettings::Kind::Docker
                                            ? Operations::ofService(install).expanded(u"sudo {service.exec}"_s)

@@ -8,7 +8,7 @@ const QStringList &PlanTraits::allNames()
 {
     static const QStringList names =
         QStringLiteral(
-            "backs-up copies-database downloads migrates starts changes-all replaces-pods picks-replica "
+            "backs-up prepares copies-database downloads migrates starts changes-all replaces-pods picks-replica "
             "reboots restores-all cuts-off starts-over asks-first asks-again expects-silence back-restarts all-but-one "
             "interruption in-turn keeps-first "
             "skips-lone-nodes by-role")

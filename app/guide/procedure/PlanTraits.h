@@ -10,6 +10,7 @@ namespace rollcall {
 enum class PlanTrait {
     // Of steps
     BacksUp,
+    Prepares, ///< users notice nothing of it, nor of its way back
     CopiesDatabase,
     Downloads,
     Migrates,   ///< the first such step applies the migrations

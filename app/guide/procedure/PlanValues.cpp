@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/PlanValues.h"
 
+#include "base/PlainText.h"
 #include "base/ShellQuoting.h"
 #include "base/Url.h"
 #include "cluster/ClusterKeys.h"
@@ -14,6 +15,7 @@
 #include <QHostAddress>
 #include <QRegularExpression>
 #include <algorithm>
+#include <array>
 
 namespace rollcall::procedures {
 
@@ -163,6 +165,58 @@ QString PlanValues::sourceFor(const QString &node) const
     return m_nodes.kept == node ? value(u"peer"_s, node, 0) : m_nodes.kept;
 }
 
+bool PlanValues::holds(const QMap<QString, QStringList> &when, const QString &node) const
+{
+    for (auto it = when.begin(); it != when.end(); ++it) {
+        const QString own = value(it.key(), node);
+        if (!it->contains(own) && (own.isEmpty() || !it->contains("*"_L1)))
+            return false;
+    }
+    return true;
+}
+
+QString PlanValues::withSnippets(QString command, const QString &node, int depth) const
+{
+    for (const QString &name : placeholdersIn(command)) {
+        const auto forms = m_book.snippets.find(name);
+        if (forms == m_book.snippets.end() || depth > DeepestValue)
+            continue;
+        const auto form =
+            std::ranges::find_if(forms->second, [&](const Snippet &each) { return holds(each.when, node); });
+        if (form != forms->second.end())
+            command.replace(u'{' + name + u'}', withSnippets(form->run, node, depth + 1));
+    }
+    return command;
+}
+
+Result<void> PlanValues::checkDataValues() const
+{
+    struct Rule
+    {
+        QString names;
+        QString form;
+        QString what;
+    };
+    // PostgreSQL cuts names at 63 characters, and the restored database's has 26 more.
+    static const std::array rules{
+        Rule{u"stamp"_s, uR"(\d{8}T\d{6}Z)"_s, u"a time"_s},
+        Rule{u"dbName"_s, uR"(\w[\w-]{0,36})"_s, u"a database's name of up to 37 letters, digits, _ and -"_s},
+        Rule{u"pgFrom pgTo dbPort"_s, uR"(\d{1,5})"_s, u"a number"_s},
+        Rule{u"pgCluster newCluster dbTag dbService restoredDb replacedDb"_s, uR"(\w[\w.-]*)"_s, u"a plain name"_s},
+        Rule{u"newDbFolder newDbPath"_s, uR"(\.?(/[\w .@+-]+)+)"_s, u"a path of letters, digits and . _ - @ +"_s},
+        Rule{u"backupFolder backup dataFolder"_s, uR"(/[^\p{C}]{1,300})"_s, u"a full path on the host"_s}};
+    for (const Rule &rule : rules) {
+        const QRegularExpression form(QRegularExpression::anchoredPattern(rule.form));
+        for (const QString &name : rule.names.split(u' ')) {
+            const bool isOfUpgrade = name.startsWith(u"pg") || name.startsWith(u"new") || name == u"dbTag";
+            const QString own = value(name, m_nodes.order.front());
+            if ((!isOfUpgrade || m_request.kind().isDatabaseUpgrade()) && !own.contains(form))
+                return Error{u"procedure.value"_s, u"\"%1\" is not %2"_s.arg(plainText(own, 100), rule.what)};
+        }
+    }
+    return {};
+}
+
 QString PlanValues::withMerge(QString command, const QString &node) const
 {
     if (!command.contains("{merge}"_L1))
@@ -266,6 +320,8 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
         return node.install.path.section(u'/', 0, -2).isEmpty() ? u"/"_s : node.install.path.section(u'/', 0, -2);
     if (name == "install"_L1)
         return installationOf(node.install);
+    if (name == "configFolder"_L1 && node.install.composeFiles.isEmpty())
+        return node.install.path + u"/config"_s;
     if (name == "composeFolder"_L1)
         return node.install.composeFiles.value(0).section(u'/', 0, -2);
     return {};
@@ -373,9 +429,7 @@ QString PlanValues::ofConfiguration(const QString &name, const QString &node) co
     if (name == "ownSettings"_L1)
         return identitySettings().join(u' ');
     if (name == "configFile"_L1)
-        return filledText(value(u"install"_s, node) == u"compose" ? u"{configFolder}/config.json"_s
-                                                                  : u"{installPath}/config/config.json"_s,
-                          node);
+        return filledText(u"{configFolder}/config.json"_s, node);
     if (name == "sourceFile"_L1)
         return value(u"configFile"_s, sourceFor(node));
     return {};

@@ -24,6 +24,11 @@ public:
     QString value(const QString &name, const QString &node, int depth = 0) const;
     /// Values within a text, unquoted.
     QString filledText(const QString &text, const QString &node, int depth = 0) const;
+    bool holds(const QMap<QString, QStringList> &when, const QString &node) const;
+    /// Puts in the book's pieces of shell. Unlike values, they are not quoted, and never come from the request.
+    QString withSnippets(QString command, const QString &node, int depth = 0) const;
+    /// `procedure.value` unless the values of a backup, a restore or a database's upgrade are safe within SQL and sed.
+    Result<void> checkDataValues() const;
     /// Fills in the script that merges two configurations, and its lists of settings. They are too long for one value.
     QString withMerge(QString command, const QString &node) const;
     /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.

@@ -74,6 +74,9 @@ inline constexpr QLatin1StringView FormerKey("isFormer");
 /// A value of a rollback's request: the id of the step that was given up halfway.
 inline constexpr QLatin1StringView UnfinishedKey("unfinished");
 
+/// A value of a rollback's request: where the procedure that it undoes put its dump.
+inline constexpr QLatin1StringView DumpKey("madeDump");
+
 /// What a plan is made for.
 struct ProcedureRequest
 {

@@ -11,9 +11,23 @@ namespace rollcall {
 struct ProcedureKind
 {
     /// What the user names after it.
-    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys };
-    /// `Copy` gives one node the settings of another; `Host` is whatever the user's own command does.
-    enum class Change { Unknown, Nothing, Version, Settings, Copy, Members, Logging, Primary, Host };
+    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys, Backup };
+    /// `Copy` gives one node the settings of another; `Host` is whatever the user's own command does; `Backups` adds
+    /// one, `Data` restores one, and `Database` is its major version.
+    enum class Change {
+        Unknown,
+        Nothing,
+        Version,
+        Settings,
+        Copy,
+        Members,
+        Logging,
+        Primary,
+        Host,
+        Backups,
+        Data,
+        Database
+    };
 
     QString id = {};
     Subject subject = Subject::None;
@@ -29,6 +43,10 @@ struct ProcedureKind
     bool isOfSettings() const { return isReconfiguration() || isRepair(); }
     bool isFailover() const { return change == Change::Primary; }
     bool isMaintenance() const { return change == Change::Host; }
+    bool isBackup() const { return change == Change::Backups; }
+    bool isRestore() const { return change == Change::Data; }
+    bool isDatabaseUpgrade() const { return change == Change::Database; }
+    bool copiesData() const { return isBackup() || isRestore() || isDatabaseUpgrade(); }
     bool addsNode() const { return subject == Subject::NewNode; }
     bool needsName() const { return subject == Subject::Node || subject == Subject::Database || addsNode(); }
 

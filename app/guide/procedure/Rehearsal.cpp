@@ -54,6 +54,12 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"replace"_L1, "upgrade {node} {to}"_L1},
         Row{"start"_L1, "start {node}"_L1},
         Row{"start-again"_L1, "start {node}"_L1},
+        Row{"start-restored"_L1, "start {node}"_L1},
+        Row{"undo-start-restored"_L1, "stop {node}"_L1},
+        Row{"start-on-copy"_L1, "start {node}"_L1},
+        Row{"undo-start-on-copy"_L1, "stop {node}"_L1},
+        Row{"switch-database"_L1, "upgrade db1 {to}"_L1},
+        Row{"undo-switch-database"_L1, "upgrade db1 {to}"_L1},
         Row{"await-rest"_L1, "start {node}"_L1},
         Row{"restart-kept"_L1, "stop {node}"_L1},
         Row{"restart-kept"_L1, "start {node}"_L1},
@@ -85,7 +91,8 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
                           std::ranges::count(step.exit, GateKind::Version, &Gate::kind) > 0;
     const bool isOwnUpgrade = step.name().endsWith("own-work"_L1) && !plan.to.isEmpty();
     const QString name = repairs ? u"repair"_s : installs || isOwnUpgrade ? u"package"_s : step.name();
-    const QString version = isOwnUpgrade && plan.isRollback() ? plan.request.from : plan.to;
+    const QString version = plan.request.values.value(plan.isRollback() ? u"pgFrom"_s : u"pgTo"_s,
+                                                      isOwnUpgrade && plan.isRollback() ? plan.request.from : plan.to);
     const QStringList nodes = step.nodes.isEmpty() || (installs && plan.isRollback()) ? plan.nodes : step.nodes;
     QStringList commands;
     for (const Row &row : Rows) {

@@ -170,6 +170,7 @@ public:
             if (!ClusterFile::products().contains(m_book.product))
                 object.fault("product", u"expected a product"_s);
             readValues(object);
+            readSnippets(object);
             readSettings(object);
             readSteps(object);
             readProcedures(object);
@@ -184,7 +185,7 @@ private:
     QString checked(Object &object, const char *key, const QString &text)
     {
         for (const QString &name : placeholdersIn(text)) {
-            if (!ownPlaceholders().contains(name) && !m_book.values.contains(name))
+            if (!ownPlaceholders().contains(name) && !m_book.values.contains(name) && !m_book.snippets.contains(name))
                 object.fault(key, u"nobody knows {%1}"_s.arg(name));
         }
         return text;
@@ -204,6 +205,19 @@ private:
         }
         for (const QString &value : std::as_const(m_book.values))
             checked(object, "values", value);
+    }
+
+    void readSnippets(Object &object)
+    {
+        const QJsonObject snippets = object.value("snippets").toObject();
+        for (const QString &name : snippets.keys())
+            m_book.snippets.try_emplace(name);
+        for (auto &[name, forms] : m_book.snippets) {
+            for (const QJsonValue form : snippets[name].toArray()) {
+                Object each(m_reader, form, object.at("snippets") + u'.' + name);
+                forms.push_back({readWhen(each), templateText(each, "run", true)});
+            }
+        }
     }
 
     void readSettings(Object &object)
@@ -369,7 +383,7 @@ private:
                 each.fault("strategy", u"there is one like this before"_s);
             procedure.site = each.text("site");
             procedure.title = templateText(each, "title", true);
-            procedure.needs = each.texts("needs", {u"from"_s, u"to"_s, u"node"_s, u"keys"_s});
+            procedure.needs = each.texts("needs", {u"from"_s, u"to"_s, u"node"_s, u"keys"_s, u"stamp"_s});
             if (each.has("nodes"))
                 procedure.leastNodes = each.value("nodes").toInt();
             if (procedure.leastNodes < 1)

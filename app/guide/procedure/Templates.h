@@ -101,13 +101,20 @@ struct ProcedureTemplate
     QString id;
     QString strategy;
     QString title;
-    QStringList needs; ///< `from`, `to`, `node`, `keys`
+    QStringList needs; ///< `from`, `to`, `node`, `keys`, `stamp`
     int leastNodes = 1;
     PlanTraits traits;
     /// `kubernetes`, or `container` for a single node in one: there it replaces all others with its id. The latter also
     /// serves any single node for which the usual strategy needs a peer.
     QString site;
     std::vector<Part> parts;
+};
+
+/// One form of a piece of shell that several commands share.
+struct Snippet
+{
+    QMap<QString, QStringList> when;
+    QString run;
 };
 
 struct SettingNeed
@@ -120,7 +127,8 @@ struct SettingNeed
 struct Book
 {
     QString product;
-    QMap<QString, QString> values; ///< the usual ones; null: there is none
+    QMap<QString, QString> values;                    ///< the usual ones; null: there is none
+    std::map<QString, std::vector<Snippet>> snippets; ///< the first form whose `when` holds counts
     std::vector<SettingNeed> settings;
     QStringList clientSettings; ///< those that the servers pass on to apps
     std::map<QString, StepTemplate> steps;

@@ -105,6 +105,12 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
                 expected.works.push_back({plan.request.values.value(key), state.times[0].enteredAt.addMSecs(limit)});
         }
     }
+    // The database is restarted or its sessions are ended, but only while no node runs.
+    if (file && plan.request.kind().copiesData() && !expected.works.empty()) {
+        const QDateTime until = expected.works.front().until;
+        for (const DatabaseServer &server : file->database.servers)
+            expected.works.push_back({server.name, until});
+    }
     const QDateTime mixed = since(state, [](const ProcedureStep &step) { return step.isMixed; });
     if (mixed.isValid())
         expected.upgrade = {plan.from, plan.to, mixed};

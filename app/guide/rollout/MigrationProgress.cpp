@@ -5,6 +5,7 @@
 #include "guide/gates/Judging.h"
 #include "guide/procedure/FirstStart.h"
 #include "guide/rollout/Rollback.h"
+#include "guide/rollout/Statements.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
 
@@ -154,6 +155,8 @@ std::optional<GateResult> resultOnceStarted(const Rollout &rollout, const Gate &
 std::optional<StepAdvice> migrationOf(const Rollout &rollout)
 {
     const ProcedureStep *step = rollout.state().current();
+    if (const GuideText loss = lossToAccept(rollout.state()); !loss.isEmpty())
+        return StepAdvice{loss};
     if (step && step->id == "schema"_L1 && rollout.cluster())
         return schemaAdvice(rollout.state(), *rollout.cluster());
     if (const WorkloadFact *fact = rollout.cluster() ? workloadOf(*rollout.cluster()) : nullptr;

@@ -9,6 +9,7 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/Statements.h"
 #include "guide/soak/Hold.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/state/Databases.h"
@@ -97,6 +98,15 @@ bool isUndoneFirst(const ProcedureStep &step, const ProcedurePlan &plan)
            (step.traits.has(PlanTrait::ChangesAll) && std::ranges::none_of(plan.steps, stopsAll));
 }
 
+/// Where this upgrade, or the one that it undoes, put its dump; empty if that was not seen.
+QString dumpOf(const RolloutState &state)
+{
+    if (!state.plan->request.kind().isUpgrade())
+        return {};
+    return state.plan->request.values.value(DumpKey,
+                                            provenBy(state, ProofKind::DatabaseBackup).values[u"path"].toString());
+}
+
 GuideText aboutOldVersion(const char *text, const RolloutState &state, const QStringList &nodes = {})
 {
     return {.text = QString::fromUtf8(text),
@@ -181,6 +191,8 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             request.undo.append(step->id);
         if (plan.kind().isUpgrade())
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
+        if (const QString dump = dumpOf(state); !dump.isEmpty())
+            request.values.insert(DumpKey, dump);
         if (!lossesIn(state, cluster).empty())
             request.values.insert(u"hasLosses"_s, u"yes"_s);
         if (state.step < state.times.size() && state.times[state.step].begunAt.isValid())
@@ -277,7 +289,25 @@ std::optional<StepAdvice> schemaAdvice(const RolloutState &state, const ClusterS
     if (evidence.isEmpty())
         evidence = aboutOldVersion(
             QT_TRANSLATE_NOOP("Wording", "No node shows whether {from} works with the current schema."), state);
-    return StepAdvice{aboutOldVersion(headline, state), {evidence, lock.text}};
+    StepAdvice advice{aboutOldVersion(headline, state), {evidence, lock.text}};
+    if (const QString dump = dumpOf(state); !dump.isEmpty())
+        advice.details.push_back(guideText(
+            QT_TRANSLATE_NOOP("Wording", "Once the rollback is over or aborted, Rollcall offers to restore {path}."),
+            {{u"path"_s, dump}}));
+    return advice;
+}
+
+std::optional<DumpOffer> dumpOfferOf(const RolloutState &state)
+{
+    const ProcedureRequest &request = state.plan->request;
+    if (!state.plan->isRollback() || !state.isOver() || dumpOf(state).isEmpty() ||
+        request.values.value(u"schema"_s, u"same"_s) == u"same")
+        return std::nullopt;
+    return DumpOffer{
+        dumpOf(state),
+        aboutOldVersion(QT_TRANSLATE_NOOP("Wording", "If {from} does not work with this database, restore the dump "
+                                                     "from before the upgrade. Users then lose everything since."),
+                        state)};
 }
 
 QString rollbackJournalOf(const QString &journal)

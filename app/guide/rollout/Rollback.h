@@ -26,6 +26,14 @@ GuideText oldVersionEvidence(const RolloutState &state, const ClusterState &clus
 /// Whether to go back without restoring the database, as the headline; then the evidence. For an upgrade or its
 /// rollback. Nothing if the schema has not moved.
 std::optional<StepAdvice> schemaAdvice(const RolloutState &state, const ClusterState &cluster);
+
+struct DumpOffer
+{
+    QString path; ///< on the database's host
+    GuideText text;
+};
+/// After the rollback of an upgrade that may have migrated the database.
+std::optional<DumpOffer> dumpOfferOf(const RolloutState &state);
 /// Where the rollback of a journal is written: beside it, so that either leads to the other.
 QString rollbackJournalOf(const QString &journal);
 

@@ -28,10 +28,20 @@ QLatin1StringView sourceOf(ProofKind proof)
         return "mattermost version"_L1;
     case ProofKind::PostgresVersion:
         return "version"_L1;
+    case ProofKind::Losses:
+        return "Not in the backup"_L1;
     case ProofKind::Output:
         return ""_L1;
     }
     return {};
+}
+
+/// Whether the command echoes a line that the proof expects.
+bool echoesFor(const ProcedureCommand &command, const Gate &gate)
+{
+    return gate.proof == ProofKind::Output && std::ranges::any_of(gate.expected.split(u'\n'), [&](const QString &line) {
+               return command.run.contains(u"echo '%1'"_s.arg(line));
+           });
 }
 
 /// After a command that failed, a plain yes must not stand in for its output.
@@ -59,8 +69,12 @@ void proveByOutput(Rollout &rollout, const QDateTime &utc)
                           std::ranges::all_of(done, [](const auto &each) { return each.second->output.isEmpty(); });
     std::map<QString, QString> outputs; // by gate
     for (const Gate &gate : step.exit) {
+        const bool isEchoed =
+            std::ranges::any_of(step.commands, [&gate](const auto &each) { return echoesFor(each, gate); });
         for (const auto &[index, run] : done) {
-            if (gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
+            if (isEchoed && echoesFor(step.commands[index], gate))
+                outputs[gate.id] += run->output + u'\n';
+            if (isEchoed || gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
                 continue;
             outputs[gate.id] = run->output;
             if (!judgeProof(gate.proof, run->output, gate.expected, utc).isGood)

@@ -28,7 +28,8 @@ GuideText aboutNodes(const char *one, const char *many, const QStringList &nodes
 bool isPreparation(const ProcedureStep &step)
 {
     return step.traits.has(PlanTrait::BacksUp) || step.traits.has(PlanTrait::Downloads) ||
-           step.traits.has(PlanTrait::AsksFirst) || (step.back.text.isEmpty() && step.commands.empty());
+           step.traits.has(PlanTrait::Prepares) || step.traits.has(PlanTrait::AsksFirst) ||
+           (step.back.text.isEmpty() && step.commands.empty());
 }
 
 bool stopsNodes(const ProcedureStep &step)

@@ -44,6 +44,24 @@ const Statement *statementOfReach(const RolloutState &state, const Gate &gate)
 
 } // namespace
 
+GuideText provenBy(const RolloutState &state, ProofKind proof)
+{
+    GuideText evidence;
+    for (const auto &[id, statement] : state.statements) {
+        const Gate *gate = state.plan->gate(id);
+        if (gate && gate->kind == GateKind::Proved && gate->proof == proof && statement.proof &&
+            statement.proof->isGood)
+            evidence = statement.proof->evidence;
+    }
+    return evidence;
+}
+
+GuideText lossToAccept(const RolloutState &state)
+{
+    const ProcedureStep *step = state.current();
+    return step && step->traits.has(PlanTrait::AsksAgain) ? provenBy(state, ProofKind::Losses) : GuideText();
+}
+
 const Statement *statementFor(const RolloutState &state, const Gate &gate)
 {
     if (gate.kind == GateKind::UsersServed)

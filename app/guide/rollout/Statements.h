@@ -9,4 +9,9 @@ namespace rollcall {
 /// What a person has said that counts for this gate, so that nobody is asked the same twice. Null: nothing.
 const Statement *statementFor(const RolloutState &state, const Gate &gate);
 
+/// What the last good proof of this kind showed; empty if there is none.
+GuideText provenBy(const RolloutState &state, ProofKind proof);
+/// How much users lose, while a restore waits for the decision to switch; otherwise empty.
+GuideText lossToAccept(const RolloutState &state);
+
 } // namespace rollcall

@@ -214,6 +214,9 @@ std::optional<RunStop> GoAhead::findWait() const
     const ProcedureStep *step = state.current();
     if (!step || state.openRun())
         return std::nullopt;
+    if (m_scope.until && m_scope.until->id == step->id && step->commands.empty())
+        return stopWith(StopKind::AsksAgain,
+                        QT_TRANSLATE_NOOP("Wording", "Your go-ahead does not cover the next steps."));
     const bool isShown = m_scope.find(step->id) != nullptr;
     const GateStatus *question = m_rollout.question();
     const bool isAsked = question && (question->isEntry || hasRunStep()) && !mayAnswer(*question);
@@ -254,6 +257,8 @@ void GoAhead::act()
 {
     const RolloutState &state = m_rollout.state();
     const ProcedureStep &step = *state.current();
+    if (m_scope.until && m_scope.until->id == step.id)
+        return;
     if (const GateStatus *question = m_rollout.question();
         question && mayAnswer(*question) && (question->isEntry || hasRunStep() || !m_scope.find(step.id))) {
         const QScopedValueRollback answering(m_isAnswering, true);

@@ -3,6 +3,7 @@
 #include "guide/run/RunScope.h"
 
 #include "guide/gates/Unseen.h"
+#include "guide/rollout/Statements.h"
 #include "guide/soak/Aside.h"
 
 #include <QRegularExpression>
@@ -164,6 +165,10 @@ Result<RunScope> RunScope::ofRest(const RolloutState &state, const ClusterState 
 {
     Result<RunScope> all = of(*state.plan, state.step, cluster, isRehearsal);
     const ProcedureStep *step = state.current();
+    if (const GuideText loss = lossToAccept(state); all && !loss.isEmpty() && !all.value().questions.empty()) {
+        GuideText &question = all.value().questions.front().question;
+        question = guideText("{loss} {question}", {{u"loss"_s, loss.toJson()}, {u"question"_s, question.toJson()}});
+    }
     if (!all || !step || !step->traits.has(PlanTrait::Reboots) || all.value().isYours(step->id) ||
         std::ranges::count(state.runs, step->id, &CommandRun::step) == 0)
         return all;

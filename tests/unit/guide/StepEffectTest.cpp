@@ -97,7 +97,10 @@ TEST(StepEffect, EveryStepAndItsWayBackWaitForSomethingNew)
                                         {u"hasStandbys"_s, u"yes"_s},
                                         {u"reboots"_s, u"yes"_s},
                                         {u"command"_s, u"true"_s},
-                                        {u"hasOperator"_s, u"no"_s}}};
+                                        {u"hasOperator"_s, u"no"_s},
+                                        {u"stamp"_s, u"20270105T120000Z"_s},
+                                        {u"pgFrom"_s, u"13"_s},
+                                        {u"pgTo"_s, u"17"_s}}};
     for (const QString &name :
          u"standbyNames standbyCount standbyList workload container repository oldImage replicas newestPod"_s.split(
              u' '))

@@ -1,0 +1,257 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/DataPlan.h"
+
+#include "guide/plan/PlanWording.h"
+#include "health/state/Databases.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// From this version on, the official image keeps its data one folder higher.
+constexpr int PostgresWithNewMount = 18;
+
+QString yesIf(bool isSo)
+{
+    return isSo ? u"yes"_s : u"no"_s;
+}
+
+QString parentOf(const QString &path)
+{
+    return QDir::cleanPath(path + u"/.."_s);
+}
+
+bool isWithin(const QString &path, const QString &folder)
+{
+    return QString(path + u'/').startsWith(QString(folder + u'/'));
+}
+
+} // namespace
+
+DataPlan::DataPlan(const ClusterState &state, const HostAnswers &answers, const ClusterFacts &facts)
+    : m_state(state), m_facts(facts)
+{
+    const auto first = std::ranges::find_if(state.targets, [&state](const TargetStatePtr &target) {
+        return target->settings.isNode() && target->settings.product == state.file->product;
+    });
+    if (first != state.targets.end())
+        m_node = (*first)->settings;
+    if (const HostFacts *host = answers.host(m_node.name))
+        m_seen = host->installation;
+}
+
+QString DataPlan::databaseService() const
+{
+    const auto &servers = m_state.file->database.servers;
+    if (isCompose() && m_seen.imageTags.contains(m_seen.databaseHost) && !m_seen.databaseHost.isEmpty())
+        return m_seen.databaseHost;
+    return isCompose() && servers.size() == 1 ? QString() /*SERVICE*/ : QString();
+}
+
+int DataPlan::postgres() const
+{
+    if (const Installation::Cluster *cluster = m_seen.ownCluster())
+        return cluster->version.toInt();
+    return m_facts.value(u"PostgreSQL"_s).toInt();
+}
+
+DataPlan::Values DataPlan::folderValues() const
+{
+    const InstallSettings &install = m_node.install;
+    const QString composeFolder = parentOf(install.composeFiles.value(0));
+    Values values;
+    if (isCompose())
+        values = {{u"siteFolder"_s, composeFolder}, {u"filesFolder"_s, composeFolder + u"/volumes/app/mattermost"_s}};
+    const auto place = [&](const QString &name, const QString &setting) {
+        const QString path = QDir::cleanPath(QDir(install.path).filePath(setting));
+        const QString folder = isCompose() ? m_seen.mounted(install.service, path) : path;
+        if (!folder.isEmpty())
+            values.insert(name, folder);
+        return !folder.isEmpty();
+    };
+    const QString driver = m_facts.value(u"FileSettings.DriverName"_s, m_seen.uploadsDriver);
+    const QString uploads = m_facts.value(u"FileSettings.Directory"_s, m_seen.uploadsFolder);
+    const bool isLocal = driver.isEmpty() || driver == "local"_L1;
+    const bool hasConfig = place(u"configFolder"_s, u"config"_s);
+    const bool hasData = place(u"dataFolder"_s, uploads.isEmpty() ? u"data"_s : uploads);
+    place(u"pluginFolder"_s, m_facts.value(u"PluginSettings.Directory"_s, u"plugins"_s));
+    place(u"webPluginFolder"_s, m_facts.value(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
+    values.insert(u"hasUploads"_s, yesIf(isLocal));
+    values.insert(u"areFoldersSeen"_s, yesIf(hasConfig && (!isLocal || (hasData && !uploads.isEmpty()))));
+    return values;
+}
+
+DataPlan::Values DataPlan::databaseValues() const
+{
+    const ClusterFile &file = *m_state.file;
+    const auto &servers = file.database.servers;
+    const Values here{{u"databaseOn"_s, m_node.name}, {u"isDatabaseApart"_s, u"no"_s}};
+    const bool isUnnamed = file.nodes.size() == 1 && file.ssh.database.isEmpty() && servers.empty();
+    Values values{{u"databaseIn"_s, u"host"_s}};
+    if (const QString service = databaseService();
+        !service.isEmpty() || (isCompose() && isUnnamed && m_seen.imageTags.isEmpty())) {
+        values = here;
+        values.insert(u"databaseIn"_s, u"compose"_s);
+        if (!service.isEmpty())
+            values.insert(u"dbService"_s, service);
+    } else if (const Installation::Cluster *cluster = m_seen.ownCluster()) {
+        values.insert(here);
+        values.insert(u"dbPort"_s, QString::number(cluster->port));
+    } else if (file.ssh.database.isEmpty() ? !m_seen.postgres.isEmpty() : file.ssh.database == m_node.ssh) {
+        values.insert(here);
+        if (m_seen.databasePort > 0 && !m_seen.postgres.isEmpty())
+            values.insert(u"dbPort"_s, QString::number(m_seen.databasePort));
+    } else if (const TargetState *primary = primaryOf(m_state); primary && statusOf(primary->facts)->port > 0) {
+        values.insert(u"dbPort"_s, QString::number(statusOf(primary->facts)->port));
+    }
+    return values;
+}
+
+DataPlan::Values DataPlan::upgradeValues(int to, const QString &stamp) const
+{
+    Values values{{u"pgFrom"_s, QString::number(postgres())}, {u"pgTo"_s, QString::number(to)}};
+    QString folder;
+    const QString composeFolder = parentOf(m_node.install.composeFiles.value(0));
+    const bool isInCompose = databaseValues().value(u"databaseIn"_s) == u"compose";
+    if (isInCompose) {
+        static const QRegularExpression Numbers(uR"(\A[\d.]+)"_s);
+        if (QString tag = m_seen.imageTags.value(databaseService()); tag.contains(Numbers))
+            values.insert(u"dbTag"_s, tag.replace(Numbers, QString::number(to)));
+        folder = m_seen.mounted(databaseService(), postgres() < PostgresWithNewMount ? u"/var/lib/postgresql/data"_s
+                                                                                     : u"/var/lib/postgresql"_s);
+        folder = folder.isEmpty() ? QString(composeFolder + u"/volumes/db/var/lib/postgresql/data"_s) : folder;
+    } else if (const Installation::Cluster *cluster = m_seen.ownCluster()) {
+        static const QRegularExpression EarlierStamp(uR"(_\d{8}T\d{6}Z\z)"_s);
+        values.insert(u"pgCluster"_s, cluster->name);
+        values.insert(u"newCluster"_s, QString(cluster->name).remove(EarlierStamp) + u'_' + stamp);
+        folder = cluster->folder;
+        values.insert(u"dbFolder"_s, folder);
+    }
+    if (!isInCompose && (folder.isEmpty() || isWithin(folder, u"/var/lib/postgresql"_s)))
+        return values;
+    // Docker deletes a volume's folder with all that is in it.
+    const QString parent = isInCompose && folder.endsWith(u"/_data") ? composeFolder : parentOf(folder);
+    const QString copy = u"%1/data-%2-%3"_s.arg(parent, QString::number(to), stamp);
+    values.insert({{u"dbFolder"_s, folder}, {u"dbParent"_s, parent}, {u"newDbFolder"_s, copy}});
+    if (isInCompose && isWithin(copy, composeFolder)) // so that the project's folder can still be moved
+        values.insert(u"newDbPath"_s, u'.' + copy.mid(composeFolder.size()));
+    return values;
+}
+
+QString DataPlan::obstacleOfSite() const
+{
+    if (m_facts.value(u"SqlSettings.DriverName"_s) == u"mysql")
+        return u"mysql"_s;
+    const auto isManaged = [](const TargetStatePtr &server) {
+        return server->facts.database && !offersShell(server->facts.database->value.manager);
+    };
+    if (std::ranges::any_of(databasesOf(m_state), isManaged))
+        return u"managed"_s;
+    return m_node.install.kind == InstallSettings::Kind::Docker && !isCompose() ? u"docker"_s : QString();
+}
+
+QString DataPlan::obstacleOfUpgrade(int to) const
+{
+    if (QString obstacle = obstacleOfSite(); !obstacle.isEmpty())
+        return obstacle;
+    const QStringList states = m_seen.ownCluster() ? m_seen.ownCluster()->states : QStringList();
+    bool hasReplicas = states.contains(u"recovery") || m_facts.value(u"replicas"_s) == u"true" ||
+                       m_state.file->database.servers.size() > 1;
+    bool hasManager = states.contains(u"patroni");
+    for (const TargetStatePtr &server : databasesOf(m_state)) {
+        const DatabaseFact *status = statusOf(server->facts);
+        hasManager |= status && !status->manager.isEmpty();
+        hasReplicas |= status && (status->isReplica || !status->senders.empty());
+    }
+    if (hasManager || hasReplicas)
+        return hasManager ? u"patroni"_s : u"replicas"_s;
+    if (postgres() == 0 || to <= postgres())
+        return postgres() == 0 ? u"unread"_s : u"not-newer"_s;
+    const bool movesMount = postgres() < PostgresWithNewMount && to >= PostgresWithNewMount;
+    return movesMount && databaseValues().value(u"databaseIn"_s) == u"compose" ? u"mount"_s : QString();
+}
+
+Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres, const Wording &wording) const
+{
+    using enum PlanReason::Kind;
+    using enum PlanReason::Weight;
+    const ProcedureKind &kind = made.stage.kind();
+    Values &own = made.stage.values;
+    const int to = wantedPostgres.isEmpty() ? AdvisedPostgres : wantedPostgres.toInt();
+    const auto refuse = [&](const QString &why) {
+        const PlanReason reason{
+            CannotCopy,
+            Refusal,
+            {{u"obstacle"_s, why}, {u"from"_s, QString::number(postgres())}, {u"to"_s, QString::number(to)}}};
+        addReason(made.plan, reason);
+        return Error{reason.code(), PlanWording(wording).reason(reason)};
+    };
+    if (const QString why = kind.isDatabaseUpgrade() ? obstacleOfUpgrade(to) : obstacleOfSite(); !why.isEmpty())
+        return refuse(why);
+    for (const QString &name : {u"backup"_s, u"backupFolder"_s}) {
+        if (own.contains(name))
+            own[name] = QDir::cleanPath(own[name]);
+    }
+    if (kind.isRestore() && own.value(u"backup"_s).isEmpty())
+        return refuse(u"no-backup"_s);
+
+    Values values = folderValues();
+    values.insert(databaseValues());
+    const QString stamp = m_state.utc.toUTC().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
+    values.insert(u"stamp"_s, stamp);
+    if (made.plan.from)
+        values.insert(u"version"_s, made.plan.from->toString());
+    if (kind.isDatabaseUpgrade())
+        values.insert(upgradeValues(to, stamp));
+    const bool isDump = own.value(u"backup"_s).endsWith(u".dump");
+    if (isDump)
+        values.insert({{u"dump"_s, own[u"backup"_s]}, {u"hasFiles"_s, u"no"_s}, {u"areFoldersSeen"_s, u"yes"_s}});
+    values.insert(own);
+    own = values;
+
+    const auto holdsBackup = [&own](const QString &name) {
+        return own.contains(name) && isWithin(own.value(u"backupFolder"_s), own[name]);
+    };
+    if (std::ranges::any_of(u"configFolder dataFolder pluginFolder webPluginFolder"_s.split(u' '), holdsBackup))
+        return refuse(u"within"_s);
+    const auto remark = [&made](const QString &what) {
+        made.plan.remarks.push_back({Extent, Remark, {{u"what"_s, what}}});
+    };
+    if (kind.isBackup()) {
+        remark(u"same-disk"_s);
+        remark(own[u"hasUploads"_s] == u"yes" ? u"backup"_s : u"backup-without-uploads"_s);
+        if (own.value(u"isDatabaseApart"_s) != u"no")
+            remark(u"two-hosts"_s);
+    } else if (kind.isRestore()) {
+        remark(isDump ? u"dump"_s : m_state.file->nodes.size() > 1 ? u"restore-cluster"_s : u"restore"_s);
+    } else {
+        remark(u"all-databases"_s);
+    }
+    return {};
+}
+
+void DataPlan::offerDatabaseUpgrade(Plan &plan) const
+{
+    for (PlanReason &reason : plan.reasons) {
+        if (reason.kind != PlanReason::Kind::MinimumUnmet || reason.values.value(u"software"_s) != u"PostgreSQL" ||
+            reason.values.contains(u"seenIn"_s) || m_state.file->kubernetes)
+            continue;
+        const int least = reason.values.value(u"version"_s).section(u'.', 0, 0).toInt();
+        const int to = std::max(least, AdvisedPostgres);
+        if (postgres() >= least) // a minor version is an ordinary update
+            continue;
+        if (const QString why = obstacleOfUpgrade(to); why.isEmpty())
+            reason.values.insert(u"firstStage"_s, QString::number(to));
+        else if (why != "mount"_L1)
+            reason.values.insert(u"obstacle"_s, why);
+    }
+}
+
+} // namespace rollcall
