@@ -144,5 +144,12 @@ INSTANTIATE_TEST_SUITE_P(
         inDatabase(u"interruption-in-database"_s, 2),
         WalkedSite{u"maintain"_s, {}, 2, Kind::Tarball, WalkedSite::Reboots}, WalkedSite{u"capture"_s, {}, 2}));
 
+INSTANTIATE_TEST_SUITE_P(Data, Walk,
+                         testing::Values(WalkedSite{u"backup"_s, {}}, WalkedSite{u"backup"_s, {}, 1, Kind::Docker},
+                                         WalkedSite{u"backup"_s, {}, 2}, WalkedSite{u"restore"_s, {}},
+                                         WalkedSite{u"restore"_s, {}, 1, Kind::Docker}, WalkedSite{u"restore"_s, {}, 2},
+                                         WalkedSite{u"upgrade-database"_s, {}, 1, Kind::Package},
+                                         WalkedSite{u"upgrade-database"_s, {}, 1, Kind::Docker}));
+
 } // namespace
 } // namespace rollcall::test

@@ -14,7 +14,8 @@
 
 namespace rollcall::test {
 
-/// The machines of a site: real files that real commands change. Only services, downloads and the database stand in.
+/// The machines of a site: real files that real commands change. Services and downloads stand in, and so
+/// does the database unless the procedure is about it.
 class WalkedHosts
 {
 public:
@@ -34,7 +35,11 @@ public:
                  u"apt-mark "
                  "dpkg dpkg-deb update-system timeout useradd systemd-run journalctl"_s);
             link(u"mishaps"_s, u"mishap"_s,
-                 u"mv rm cp tar tee sed install mkdir chown wget pg_dump apt-get docker systemctl nginx"_s);
+                 u"mv rm cp tar tee sed install mkdir chown wget pg_dump apt-get docker systemctl nginx "
+                 "ln rmdir psql pg_restore pg_dumpall pg_conftool pg_ctlcluster pg_upgradecluster"_s);
+            link(u"postgres"_s, u"database"_s,
+                 u"docker initdb pg_ctl pg_isready psql pg_dump pg_dumpall pg_restore vacuumdb pg_lsclusters "
+                 "pg_conftool pg_ctlcluster pg_dropcluster pg_upgradecluster"_s);
             for (const QString &version : {Old, Minor, Patch}) {
                 Files files = programOf(version);
                 files.insert(u"config/config.json"_s, "the vendor's");
@@ -80,8 +85,8 @@ public:
         QString output;
     };
 
-    WalkedHosts(const Tools &tools, const QString &disk, InstallSettings::Kind kind)
-        : m_tools(tools), m_root(disk + u"/site-XXXXXX"_s), m_kind(kind)
+    WalkedHosts(const Tools &tools, const QString &disk, InstallSettings::Kind kind, bool hasRealDatabase = false)
+        : m_tools(tools), m_root(disk + u"/site-XXXXXX"_s), m_kind(kind), m_hasRealDatabase(hasRealDatabase)
     {}
 
     QString home(const QString &host) const { return m_root.filePath(host); }
@@ -145,11 +150,12 @@ public:
         const QString host = command.host.isEmpty() ? u"here"_s : command.host;
         write(m_tools.path(), {{u"countdown"_s, QByteArray::number(cut.after) + '\n'}});
         QProcess bash;
-        bash.setEnvironment({u"PATH=%1%2:/usr/bin:/bin"_s.arg(cut.after > 0 ? m_tools.path(u"mishaps:"_s) : QString(),
-                                                              m_tools.path(u"bin"_s)),
-                             u"HOME="_s + home(host), u"HOST="_s + host, u"WALK="_s + m_tools.path(),
-                             u"NOW="_s + utc.toString(u"yyyy-MM-dd HH:mm:ss"_s),
-                             cut.kills ? u"KILLS=1"_s : u"KILLS="_s});
+        bash.setEnvironment(
+            {u"PATH=%1%2%3:/usr/bin:/bin"_s.arg(cut.after > 0 ? m_tools.path(u"mishaps:"_s) : QString(),
+                                                m_hasRealDatabase ? m_tools.path(u"postgres:"_s) : QString(),
+                                                m_tools.path(u"bin"_s)),
+             u"HOME="_s + home(host), u"HOST="_s + host, u"WALK="_s + m_tools.path(),
+             u"NOW="_s + utc.toString(u"yyyy-MM-dd HH:mm:ss"_s), cut.kills ? u"KILLS=1"_s : u"KILLS="_s});
         bash.setWorkingDirectory(home(host));
         bash.setStandardInputFile(QProcess::nullDevice());
         bash.setProcessChannelMode(QProcess::MergedChannels);
@@ -243,6 +249,7 @@ private:
     const Tools &m_tools;
     QTemporaryDir m_root;
     InstallSettings::Kind m_kind;
+    bool m_hasRealDatabase;
 };
 
 } // namespace rollcall::test

@@ -5,6 +5,7 @@
 #include "WalkedHosts.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Standing.h"
+#include "guide/rollout/Statements.h"
 #include "unit/guide/RolloutBench.h"
 
 #include <QRegularExpression>
@@ -56,10 +57,21 @@ public:
         const QString notice = schemaNotice(back).english();
         if (notice.contains(hasMoved ? u"has not moved" : u"has moved"))
             m_fault(u"this is not so: "_s + notice);
-        for (const GuideText &loss :
-             lossesOf(m_bench.rollout->state(),
-                      m_bench.cluster.last)) // neither release has a migration that deletes anything
-            m_fault(u"this is not lost: "_s + loss.english());
+        // Neither release has a migration that deletes anything.
+        const bool leavesNewData =
+            back.request.kind().copiesData() &&
+            !back.request.undo.filter(u".start-"_s).filter(QRegularExpression(u"restored|copy"_s)).isEmpty();
+        if (const auto losses = lossesOf(m_bench.rollout->state(), m_bench.cluster.last);
+            losses.empty() == leavesNewData)
+            m_fault(losses.empty() ? u"it does not say what is lost"_s
+                                   : QString(u"this is not lost: "_s + losses.front().english()));
+    }
+
+    void expectLoss(qsizetype posts)
+    {
+        if (const QString said = lossToAccept(m_bench.rollout->state()).english();
+            !said.contains(u"posts: %1,"_s.arg(posts)) && !said.contains(u"unknown"))
+            m_fault(u"users lose %1 posts, but it says: %2"_s.arg(posts).arg(said));
     }
 
 private:

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "WalkedHosts.h"
+#include "WalkedData.h"
 #include "WalkedWords.h"
 #include "guide/plan/Preparation.h"
 #include "guide/rollout/Rollback.h"
@@ -15,7 +15,6 @@
 #include "support/SmallDisk.h"
 #include "unit/guide/RolloutBench.h"
 
-#include <QRegularExpression>
 #include <QUuid>
 #include <random>
 
@@ -53,7 +52,7 @@ public:
           m_disk(disk),
           m_walk(std::move(walk)),
           m_random(m_walk.seed),
-          m_hosts(tools, disk.path(), m_walk.site.kind),
+          m_hosts(tools, disk.path(), m_walk.site.kind, ProcedureKind::of(m_walk.site.procedure).copiesData()),
           m_bench(m_walk.site.nodes, [this](ClusterFile &file) { m_hosts.describe(file); }),
           m_kind(ProcedureKind::of(m_walk.site.procedure)),
           m_to(draw(2) == 0 ? WalkedHosts::Minor : WalkedHosts::Patch)
@@ -78,7 +77,8 @@ public:
         m_disk.makeRoom();
         if (goesForward && broken.isEmpty())
             expectServed(true);
-        expectFilesKept();
+        if (broken.filter(u"1: "_s).isEmpty())
+            m_data.expectKept(goesForward, !steps.filter(u".start-"_s).isEmpty());
     }
 
 private:
@@ -107,8 +107,10 @@ private:
             Node &node = m_bench.cluster.node(name);
             node.configHash = node.fileHash = m_settings[name] = m_hosts.setting(name);
             node.isRunning = node.isInProxy = m_hosts.isInProxyFile(name);
-            m_left[name] = usersFiles(name);
         }
+        m_data.setUp(m_names);
+        if (m_kind.copiesData())
+            m_data.backUp(prepared(u"backup"_s).steps->value());
         m_bench.cluster.uploads = [this](const Node &node) {
             return m_isBad && m_walk.mishap == Mishap::ServesBadly && isChanged(node.version, settingInUse(node))
                        ? Attempts{.broken = 6}
@@ -125,11 +127,10 @@ private:
         return version != WalkedHosts::Old || setting == u"after";
     }
 
-    /// Plans and follows the procedure. False: it is to be rolled back.
-    bool attempt()
+    Preparation prepared(const QString &procedure)
     {
         GuideRequest request;
-        request.choices = {.procedure = m_walk.site.procedure,
+        request.choices = {.procedure = procedure,
                            .strategy = m_walk.site.strategy,
                            .to = m_kind.isUpgrade() ? m_to : QString(),
                            .node = m_kind.needsName() ? u"app2"_s : QString(),
@@ -143,10 +144,17 @@ private:
         if (m_kind.isMaintenance())
             request.choices.values.insert(u"command"_s, u"sudo update-system"_s);
         request.choices.values.insert(u"sha256"_s, m_tools.checksum(m_to));
+        m_data.complete(request);
         for (int i = 0; i < 3; ++i)
             m_bench.cluster.sweep();
         static const GuideRules rules = GuideRules::load(u"mattermost"_s);
-        const Preparation prepared = prepare(*m_bench.cluster.last, request, rules);
+        return prepare(*m_bench.cluster.last, request, rules);
+    }
+
+    /// Plans and follows the procedure. False: it is to be rolled back.
+    bool attempt()
+    {
+        const Preparation prepared = this->prepared(m_walk.site.procedure);
         if (!prepared.steps->ok()) {
             fault(1, u"there is no plan: "_s + prepared.steps->error().message);
             return true;
@@ -236,6 +244,10 @@ private:
             return true;
         m_words.expectTrue(stop->advice.headline);
         m_words.expectTrueOfUsers();
+        if (stop->kind == RunStop::Kind::AsksAgain && step.traits.has(PlanTrait::AsksAgain)) {
+            m_goAhead.reset();
+            return giveGoAhead();
+        }
         if (stop->isPersonsTurn()) {
             if (stop->kind != RunStop::Kind::YourTurn)
                 fault(5, u"it asks in %1 what it did not announce: %2"_s.arg(step.id, stop->advice.headline.english()));
@@ -295,7 +307,12 @@ private:
             stepsWithCommands << step.id;
         for (const GuideText &text : {step.title, step.why, step.expected, step.back.text, step.back.lost})
             m_words.expectTrue(text);
+        if (step.name() == u"accept-loss")
+            m_words.expectLoss(m_unsavedPosts);
+        if (step.name() == u"stop-all" && m_kind.isRestore() && m_goAhead && !m_shown.join(u' ').contains(u"RENAME"))
+            fault(5, u"it stops the server on the first go-ahead"_s);
         letUsersWork(step);
+        m_unsavedPosts = m_data.postsNotInBackup();
         const auto &all = state().plan->steps;
         const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto &each) { return each.isSoak; });
         const bool isLast = step.id == (last == all.rend() ? all.back() : *last).id;
@@ -341,7 +358,7 @@ private:
         if (isDone)
             m_runs[step.id] = -1;
         if (isDone && step.traits.has(PlanTrait::BacksUp))
-            m_backups += backups();
+            m_data.noteBackups();
         return isDone;
     }
 
@@ -431,6 +448,7 @@ private:
             !(m_isBad && m_walk.mishap == Mishap::DoesNotStart && isChanged(node.installed, node.fileHash));
         if (!verb.endsWith(u"start") || !canStart)
             return;
+        m_data.expectAtStart(state().plan->isRollback());
         const std::vector<int> schema = node.migrations;
         cluster.start(node);
         for (Node &each : cluster.nodes)
@@ -485,14 +503,7 @@ private:
         for (const QString &name : std::as_const(m_names)) {
             if (!m_bench.cluster.node(name).isRunning || (m_kind.addsNode() && name == u"app2"))
                 continue;
-            WalkedHosts::Files changed{{u"data/upload %1"_s.arg(steps.size()), step.id.toUtf8()}};
-            if (m_kind.isUpgrade() && step.isSoak) // an administrator saves a setting
-                changed.insert(u"config/config.json"_s, m_left[name][u"config/config.json"_s] + '\n');
-            WalkedHosts::write(m_hosts.folder(name), changed);
-            m_left[name].insert(changed);
-            const QString deleted = u"data/upload %1"_s.arg(steps.size() - 2);
-            QFile::remove(m_hosts.folder(name) + u'/' + deleted);
-            m_left[name].remove(deleted);
+            m_data.letUsersWork(name, steps.size(), m_kind.isUpgrade() && step.isSoak);
         }
     }
 
@@ -519,37 +530,6 @@ private:
                 (node.configHash != setting || settingInUse(node) != setting || storedSetting(name) != setting))
                 fault(2, u"%1 does not have the setting \"%2\" at the end"_s.arg(name, setting));
         }
-    }
-
-    WalkedHosts::Files usersFiles(const QString &node) const
-    {
-        return WalkedHosts::read(m_hosts.folder(node), {u"data"_s, u"logs"_s, u"plugins"_s, u"client/plugins"_s,
-                                                        m_kind.isOfSettings() ? u"data"_s : u"config"_s});
-    }
-    QSet<QByteArray> backups() const
-    {
-        static const QRegularExpression Backup(
-            uR"(\.dump$|\.dump\.~|config-[^/]*(?<!\.part)/(config/)?config\.json$)"_s);
-        QSet<QByteArray> found;
-        for (const WalkedHosts::Files all = m_hosts.all(); const auto &[name, bytes] : all.asKeyValueRange()) {
-            if (name.contains(Backup))
-                found.insert(name.section(u'/', 0, 0).toUtf8() + bytes);
-        }
-        return found;
-    }
-    void expectFilesKept()
-    {
-        for (const QString &name : std::as_const(m_names)) {
-            WalkedHosts::Files files = usersFiles(name);
-            files.removeIf([](const auto &file) { return file.key().startsWith(u"config/sed"); }); // of a killed sed -i
-            if (files != m_left[name] && !(m_kind.addsNode() && name == u"app2"))
-                fault(2, u"the files of %1 are not what its users left"_s.arg(name));
-        }
-        if (!backups().contains(m_backups))
-            fault(2, u"a backup is lost"_s);
-        static const QRegularExpression Leftover(uR"(\.part\b|^\w+/tmp/|/mattermost-(peer|config)\.json)"_s);
-        if (const QStringList left = m_hosts.all().keys().filter(Leftover); !left.isEmpty() && broken.isEmpty())
-            fault(2, u"this was left behind: "_s + left.front());
     }
 
     /// The proxy passes over a node that is still to start, but one that stops or is put in loses requests.
@@ -579,10 +559,10 @@ private:
     QString m_to;
     WalkedWords m_words{m_bench, m_to, [this](const QString &what) { fault(4, what); }};
     QStringList m_names;
-    QMap<QString, QString> m_settings;        ///< at the beginning
-    QMap<QString, WalkedHosts::Files> m_left; ///< by the users of each node
-    QSet<QByteArray> m_backups;
-    QMap<QString, int> m_runs; ///< how often each step's commands were tried; -1: they have succeeded
+    QMap<QString, QString> m_settings; ///< at the beginning
+    WalkedData m_data{m_hosts, m_kind, [this](const QString &what) { fault(2, what); }};
+    qsizetype m_unsavedPosts = 0; ///< when a restore counted them
+    QMap<QString, int> m_runs;    ///< how often each step's commands were tried; -1: they have succeeded
     std::vector<int> m_schemaBefore;
     QString m_inDatabase = u"before"_s;
     QString m_failure;

@@ -150,6 +150,8 @@ public:
         case ProofKind::PostgresVersion:
             return gate.expected + u".4\n"_s;
         case ProofKind::MysqlBackup:
+        case ProofKind::Losses:
+            return u"Not in the backup: posts=3 files=1 accounts=0"_s;
         case ProofKind::Output:
         case ProofKind::Checkpoint:
             break;

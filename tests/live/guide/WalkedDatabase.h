@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "WalkedHosts.h"
+
+namespace rollcall::test {
+
+/// A real PostgreSQL on a walked site, on a disk that is never full. It runs on app1, and calls itself version 13.
+class WalkedDatabase
+{
+public:
+    explicit WalkedDatabase(const WalkedHosts &hosts) : m_hosts(hosts)
+    {
+        const QString link = hosts.isContainer() ? u"volumes/db"_s : u"var/lib/postgresql"_s;
+        shell(uR"({ test -d "$WALK/empty" || initdb; } && mkdir -p %1 && ln -s %2 %3)"_s.arg(link.section(u'/', 0, -2),
+                                                                                             m_disk.path(), link));
+        shell(
+            hosts.isContainer()
+                ? u"mkdir volumes/db/containers && printf "
+                  u"'\\nPOSTGRES_IMAGE_TAG=13-alpine\\nPOSTGRES_DATA_PATH=./volumes/db/data' >>.env && "
+                  "docker compose -f compose.yml up postgres"_s
+                : uR"(mkdir -p etc/postgresql/13/main var/lib/postgresql/13 && cp -a "$WALK/empty" var/lib/postgresql/13/main && )"
+                  "echo 5432 >etc/postgresql/13/main/postgresql.conf && echo auto >etc/postgresql/13/main/start.conf "
+                  "&& "
+                  "pg_ctlcluster 13 main start"_s);
+        shell(
+            psql(u"postgres"_s) +
+            u"-c 'CREATE ROLE mmuser LOGIN' -c 'CREATE ROLE rollcall' -c 'CREATE DATABASE mattermost OWNER mmuser'"_s);
+        sql(u"SET ROLE mmuser; CREATE TABLE posts (id text PRIMARY KEY, deleteat int DEFAULT 0); CREATE TABLE fileinfo "
+            u"(LIKE posts); "
+            "CREATE TABLE users (LIKE posts); CREATE TABLE db_migrations AS SELECT 141 AS version; GRANT SELECT ON db_migrations TO rollcall"_s);
+    }
+    ~WalkedDatabase()
+    {
+        shell(u"find %1 -name postmaster.pid -printf '%h\\n' | xargs -rn 1 pg_ctl"_s.arg(m_disk.path()));
+    }
+    WalkedDatabase(const WalkedDatabase &) = delete;
+    WalkedDatabase &operator=(const WalkedDatabase &) = delete;
+
+    /// What reading the installation prints.
+    QString facts(bool isApart) const
+    {
+        if (!m_hosts.isContainer())
+            return isApart
+                       ? u"Site.uploads=./data/\n"_s
+                       : u"Site.uploads=./data/\nSite.database=localhost|mattermost|\nSite.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main\n"_s;
+        return u"Site.uploads=./data/"
+               u"\nSite.database=postgres|mattermost|5432\nSite.postgres=13.21\nSite.image=postgres|postgres:13-"
+               u"alpine\n"
+               "Site.mount=postgres|/var/lib/postgresql/data|%1/volumes/db/data\nSite.mount=mattermost|%2|%2\n"_s.arg(
+                   m_hosts.home(u"app1"_s), m_hosts.folder(u"app1"_s));
+    }
+    void post(const QString &id) const { sql(u"SET ROLE mmuser; INSERT INTO posts VALUES ($$%1$$)"_s.arg(id)); }
+    QStringList posts() const { return sql(u"SET ROLE mmuser; SELECT id FROM posts ORDER BY id"_s); }
+    bool letsRollcallRead() const { return sql(u"SET ROLE rollcall; TABLE db_migrations"_s) == QStringList{u"141"_s}; }
+    /// The folder of the server that the product reaches.
+    QString folder() const { return sql(u"SHOW data_directory"_s).value(0); }
+    /// Those that would start at boot.
+    qsizetype serversAtBoot() const
+    {
+        return shell(m_hosts.isContainer() ? u"ls volumes/db/containers"_s : u"grep -rlx auto etc/postgresql"_s).size();
+    }
+    /// Databases and servers beside the one in use, and roles of a restore.
+    qsizetype copies() const
+    {
+        return sql(u"SELECT datname FROM pg_database WHERE datname ~ $$^mattermost_$$ UNION SELECT rolname FROM pg_roles WHERE rolname ~ $$^rollcall_$$"_s)
+                   .size() +
+               shell(u"find %1 -name pg_control"_s.arg(m_disk.path())).size() - 1;
+    }
+    /// In any database of any server, whether that runs or not.
+    bool keeps(const QString &post) const
+    {
+        sql(u"CHECKPOINT"_s);
+        return !shell(u"grep -rlF %1 %2 --exclude-dir=pg_wal --exclude=log; true"_s.arg(post, m_disk.path())).isEmpty();
+    }
+
+private:
+    QString psql(const QString &database) const
+    {
+        return u"%1psql -XAtq -v ON_ERROR_STOP=1 -d %2 "_s.arg(
+            m_hosts.isContainer() ? u"docker exec -i postgres "_s : QString(), database);
+    }
+    QStringList sql(const QString &statements) const
+    {
+        return shell(psql(u"mattermost"_s) + u"-c '%1'"_s.arg(statements));
+    }
+    QStringList shell(const QString &command) const
+    {
+        const WalkedHosts::Result result = m_hosts.run({u"app1"_s, command}, {}, {});
+        EXPECT_EQ(result.status, 0) << command.toStdString() << '\n' << result.output.toStdString();
+        return result.output.split(u'\n', Qt::SkipEmptyParts);
+    }
+
+    const WalkedHosts &m_hosts;
+    QTemporaryDir m_disk;
+};
+
+} // namespace rollcall::test
