@@ -51,7 +51,7 @@ Result<CommandMaker> TrialCommand::readArguments(CommandArguments &arguments)
 {
     const QStringList paths = arguments.paths();
     if (paths.size() != 2)
-        return usageError(u"trial takes a backup made by pg_dump, and the new release's tarball or folder"_s);
+        return usageError(u"trial takes a backup made by pg_dump, and the new release's tarball, folder or image"_s);
     const auto path = [&arguments](const QString &option) { return expandHome(arguments.value(option)); };
     return MakerOf<TrialCommand>::with({{paths[0], paths[1], path(u"folder"_s), path(u"postgres"_s)}, path(u"o"_s)});
 }

@@ -92,7 +92,7 @@ void removeTrialLeftovers()
 Result<Sandbox> prepareSandbox(const TrialRequest &request)
 {
     removeTrialLeftovers();
-    const Result<QString> dump = inputFile(request.dump, {u"toc.dat"_s}, {u"trial.format"_s, {}});
+    const Result<QString> dump = inputFile(request.dump, {u"toc.dat"_s, u"database.dump"_s}, {u"trial.format"_s, {}});
     if (!dump)
         return dump.error();
     const Result<QString> release =

@@ -13,7 +13,7 @@ namespace rollcall {
 struct TrialRequest
 {
     QString dump;
-    QString release;       ///< the vendor's tarball, or its folder
+    QString release;       ///< the vendor's tarball, its folder, or a saved container image
     QString folder = {};   ///< where the copy is made; empty: the user's cache
     QString postgres = {}; ///< the folder of `initdb`; empty: the installed version that fits best
 };

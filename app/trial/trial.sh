@@ -37,11 +37,9 @@ fail() {
   say "$2" "$(first_error || echo "exit status $1")"
 }
 
-inspect_dump() {
-  local first=/dump
-  [ ! -d /dump ] || first=/dump/toc.dat
-  [[ -r $first && -r /release ]] || refuse unreadable
-  case $(hex $first 0 4) in
+# choose_unpack FILE REFUSAL
+choose_unpack() {
+  case $(hex "$1" 0 4) in
     1f8b*) unpack=(gzip -dc) ;;
     425a68*) unpack=(bzip2 -dc) ;;
     fd377a58) unpack=(xz -dc) ;;
@@ -50,7 +48,14 @@ inspect_dump() {
     fffe* | feff*) unpack=(iconv -f UTF-16 -t UTF-8) ;;
     *) unpack=(cat) ;;
   esac
-  command -v "${unpack[0]}" >/dev/null || refuse program "${unpack[0]/xz/xz-utils}"
+  [ -x "$(command -v "${unpack[0]}")" ] || refuse "$2" "${unpack[0]/xz/xz-utils}"
+}
+
+inspect_dump() {
+  local first=/dump
+  [ ! -d /dump ] || first=/dump/toc.dat
+  [[ -r $first && -r /release ]] || refuse unreadable
+  choose_unpack $first program
   "${unpack[@]}" <$first 2>/dev/null | head -c 8192 | tr '\0' '\n' >./head
   if head -n1 head | grep -aqE '^(PGDMP|toc\.dat$)'; then
     format=archive
@@ -83,13 +88,57 @@ choose_postgres() {
   refuse old_postgres "$needed"
 }
 
+# Prints a file of the image. Docker stores a repeated layer as a link to the first.
+member() {
+  local name
+  name=$(sed -nE "s,^l.* (\./)?$1 -> \.\./,\1,p; s,^-.* ((\./)?$1)\$,\1,p" members | sed -n 1p)
+  [ -n "$name" ] && tar -xOf /release --occurrence "$name"
+}
+blobs_in() { grep -oE '"digest":"sha256:[0-9a-f]{64}' | sed 's,.*:,blobs/sha256/,'; }
+
+# Writes the image's layers to `layers`, the lowest first. An OCI archive has only index.json, which may be nested.
+list_layers() {
+  local next=manifest.json json
+  grep -qE ' (\./)?manifest\.json$' members || next=index.json
+  for _ in 1 2 3; do
+    json=$(member "$next" | tr -d ' \t\r\n') || refuse image_cut
+    [[ $json == *'"manifests":['* ]] || break
+    next=$(blobs_in <<<"$json" | sort -u)
+    [[ $next != *$'\n'* ]] || refuse images
+  done
+  [[ $json != *'"Layers":'*'"Layers":'* ]] || refuse images
+  { grep -oE '"Layers":\[[^]]*' <<<"$json" | grep -oE '[A-Za-z0-9/]*[0-9a-f]{64}[a-z./]*'
+    grep -oE '"layers":\[.*' <<<"$json" | blobs_in; } >layers
+}
+
+take_from_image() {
+  local layer program=mattermost/bin/mattermost
+  tar -tvf /release >members 2>errors || refuse image_cut
+  list_layers
+  while read -r layer; do
+    : >errors
+    member "$layer" | {
+      dd bs=1 count=4 status=none of=magic
+      choose_unpack magic image_program
+      cat magic - | "${unpack[@]}" 2>>errors | tar -xOiPf - {,./,/}$program >mattermost 2>>errors
+    }
+    # Never pass over a layer that could not be read: one below may hold an older program.
+    [[ -s magic && -s errors ]] || refuse image_cut # tar always misses two of the three names
+    ! grep -avE 'Not found in archive$|Exiting with failure status' errors >damage || refuse image_cut "$(head -n1 damage)"
+    [ "$(grep -c 'Not found in archive$' errors)" = 3 ] || break
+  done < <(tac layers)
+  [ -s mattermost ] || refuse image_empty
+}
+
 # Only the binary: a release's folder may hold the configuration of production.
 take_release() {
   local build
-  if [ "$(hex /release 0 4)" != 7f454c46 ] && [ "$(hex /release 0 2)" != 2321 ]; then
-    tar -xOf /release --no-anchored bin/mattermost >mattermost 2>errors || refuse release "$(first_error)"
-  else
+  if [ "$(hex /release 0 4)" = 7f454c46 ] || [ "$(hex /release 0 2)" = 2321 ]; then
     must cp /release mattermost
+  elif grep -qE '^(\./)?(blobs/|[0-9a-f]{64}[./]|oci-layout$)' < <(tar -tf /release 2>/dev/null | head -n9); then
+    take_from_image
+  else
+    tar -xOf /release --no-anchored bin/mattermost >mattermost 2>errors || refuse release "$(first_error)"
   fi
   chmod u+x mattermost
   if ! timeout 60 env -i ./mattermost version >about 2>errors; then

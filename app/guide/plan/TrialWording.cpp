@@ -246,8 +246,17 @@ QString trialRefusal(const Error &error, const Wording &wording)
                                       "which database was dumped.")},
         {u"trial.unreadable"_s, QT_TRANSLATE_NOOP("Wording", "The sandbox may not read the backup or the release, not "
                                                              "even for root. Run the trial as the files' owner.")},
-        {u"trial.release"_s, QT_TRANSLATE_NOOP("Wording", "The release has no readable bin/mattermost ({value}). Give "
-                                                          "the vendor's tarball or its unpacked folder.")},
+        {u"trial.release"_s,
+         QT_TRANSLATE_NOOP("Wording", "The release has no readable bin/mattermost ({value}). Give "
+                                      "the vendor's tarball, its unpacked folder, or an image from docker save.")},
+        {u"trial.image_cut"_s,
+         QT_TRANSLATE_NOOP("Wording", "The image is incomplete or damaged. Pull it and save it again.")},
+        {u"trial.image_empty"_s,
+         QT_TRANSLATE_NOOP("Wording", "The image has no /mattermost/bin/mattermost. Check which image was saved.")},
+        {u"trial.images"_s,
+         QT_TRANSLATE_NOOP("Wording", "The file holds several images. Save only Mattermost's, with its tag.")},
+        {u"trial.image_program"_s,
+         QT_TRANSLATE_NOOP("Wording", "The image's layers are compressed. To read them, install the package {value}.")},
         {u"trial.architecture"_s,
          QT_TRANSLATE_NOOP(
              "Wording",

@@ -14,6 +14,7 @@ import time
 import unittest
 from pathlib import Path
 
+from images import LAYOUTS, archive, image, program_layer
 from production import Postgres, configuration, enter_namespaces, run, write_release
 
 ENDLESS = "up[143]='SELECT pg_sleep(3600)'"
@@ -120,6 +121,57 @@ class Results(Scene):
                       server.dump('site', '--create', '--exclude-table-data=posts'))
         self.assertRegex(self.ended(self.start(dump.replace(b'C.UTF-8', b'xx_XX.UTF-8')), 1),
                          r'holds no posts.*\n.*comes from 13\.4\.\nThe locale xx_XX')
+
+
+class Images(Scene):
+    def setUp(self):
+        super().setUp()
+        self.base = archive({'etc/passwd': b'', 'opt/mattermost/bin/mattermost': b'another'})
+        self.old, self.new = program_layer('version=10.11.0'), program_layer()
+        self.release = self.folder / 'image.tar'
+
+    def test_the_topmost_program_of_each_layout(self):
+        for layout in LAYOUTS:
+            with self.subTest(layout):
+                self.release.write_bytes(image(layout, [self.base, self.old, self.new, self.base, archive({})]))
+                self.assertEqual(self.trial(0)['release'], '11.7.13')
+
+    def test_a_compressed_file_whose_top_layer_is_a_link(self):
+        new = program_layer(folder='./')
+        self.release.write_bytes(gzip.compress(image('classic', [new, self.old, new])))
+        self.assertEqual(self.trial(0)['release'], '11.7.13')
+
+    def test_a_backup_folder(self):
+        self.release.write_bytes(image('docker 25', [self.new]))
+        (self.folder / 'saved').mkdir()
+        server.dump('site', '-Fc', '-f', self.folder / 'saved/database.dump')
+        self.assertEqual(self.trial(0, self.folder / 'saved')['posts'], 500)
+
+    def test_refusals(self):
+        whole = image('containerd', [self.base, self.new])
+        foreign = bytearray(Path('/bin/true').read_bytes())
+        foreign[18] = 22  # s390
+        for name, content, words in [
+                ('cut', whole[:whole.index(b'\x1f\x8b') + 20], 'incomplete'),
+                ('cut between files', whole[:whole.index(b'index.json')], 'incomplete'),
+                ('cut gzip', gzip.compress(image('classic', [self.base, self.new]))[:-30], 'incomplete'),
+                ('cut layer', image('docker 25', [self.old, self.new[:1500]]), 'damaged'),
+                ('cut gzip layer', image('docker 25', [self.old, gzip.compress(self.base)[:-4]]), 'damaged'),
+                ('missing layer', image('containerd', [self.old, self.new], omit=1), 'incomplete'),
+                ('no program', image('podman', [self.base]), 'no /mattermost/bin/mattermost'),
+                ('a link', image('podman', [self.old, archive({'mattermost/bin/mattermost': 'x'})]), 'has no /matter'),
+                ('several', image('classic', [self.old], [self.new]), 'several images'),
+                ('several, OCI', image('oci archive', [self.old], [self.new]), 'several images'),
+                ('s390', image('docker 25', [archive({'mattermost/bin/mattermost': foreign})]), 'another kind')]:
+            with self.subTest(name):
+                self.release.write_bytes(content)
+                self.assertIn(words, self.refusal())
+
+    def test_zstd_is_not_installed(self):
+        self.release.write_bytes(image('containerd, zstd', [self.new]))
+        run('mount', '--bind', '/dev/null', '/usr/bin/zstd')  # in this test's own namespace
+        self.addCleanup(run, 'umount', '/usr/bin/zstd')
+        self.assertIn('install the package zstd', self.refusal())
 
 
 class Refusals(Scene):
