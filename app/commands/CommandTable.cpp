@@ -97,7 +97,9 @@ constexpr std::array Commands{
         .summary = "Try a Mattermost upgrade on a copy of the database"_L1,
         .details =
             "Restores DUMP, a backup made by pg_dump, then runs and undoes the migrations of RELEASE, the vendor's\n"
-            "tarball or its folder. It runs in a sandbox without a network, and needs bubblewrap and PostgreSQL.\n\n"
+            "tarball or its folder. It runs in a sandbox without a network, and needs bubblewrap and PostgreSQL.\n"
+            "DUMP may also be a folder written by guide backup, and RELEASE an image written by docker save.\n"
+            "An upgrade's plan with --details prints the commands that fetch both.\n\n"
             "Exit status: 0 it worked, 1 with warnings, 2 the restore or a migration failed, 3 it could not be tried.\n"_L1,
         .examples = {{{"Try an upgrade, and keep the result for the plan"_L1,
                        "trial backup.dump mattermost.tar.gz -o trial.json"_L1},

@@ -5,6 +5,7 @@
 #include "audit/Audit.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
+#include "guide/plan/TrialInputs.h"
 #include "guide/procedure/Script.h"
 #include "platform/Streams.h"
 
@@ -113,7 +114,10 @@ QString printedPlanText(const Preparation &prepared, const PlanOutline &outline,
 {
     const bool isOnScreen = streams::isTerminal(streams::Out);
     const bool isFolded = isOnScreen && !isDetailed && prepared.hasUpgradePlan;
-    QString text = planPage(prepared, outline, steps ? steps->title.english() : prepared.stage.procedure,
+    PlanOutline shown = outline;
+    if (isDetailed && !prepared.plan.trial && !outline.answers.empty())
+        std::ranges::move(trialCommandLines(prepared), std::back_inserter(shown.trial.lines));
+    QString text = planPage(prepared, shown, steps ? steps->title.english() : prepared.stage.procedure,
                             isDetailed ? PlanForm::Detailed : PlanForm::Brief);
     if (!findReason(prepared.plan, PlanReason::Kind::NothingToDo))
         text += preflightText(prepared.checks, outline.checks, isFolded);

@@ -34,14 +34,15 @@ TEST(TriedUpgrade, AFailureIsRememberedUntilATrialPasses)
     const OwnHome home;
     UsedSite site(UsedSite::Small);
     const auto plan = [&site](const char *result = nullptr) {
-        QStringList arguments{u"guide"_s, site.path(), u"upgrade-with-downtime"_s, u"--trust"_s, u"--to=11.6.0"_s};
+        QStringList arguments{u"guide"_s,   site.path(),      u"upgrade-with-downtime"_s,
+                              u"--trust"_s, u"--to=11.6.0"_s, u"--details"_s};
         if (result)
             arguments << u"--trial"_s << sourcePath(result);
         VirtualCommand guide(site, site.http, arguments);
         EXPECT_NE(guide.status(), 3) << guide.errors.toStdString();
         return guide.out.toStdString();
     };
-    EXPECT_THAT(plan(), testing::HasSubstr("Not tried on a copy"));
+    EXPECT_THAT(plan(), testing::ContainsRegex("Not tried on a copy.*> trial.dump.*rollcall trial trial.dump"));
     plan("tests/fuzz/corpus/trial/failed.json");
     EXPECT_THAT(plan(), testing::HasSubstr("The last trial of 11.6.0 failed"));
     plan("tests/fuzz/corpus/trial/good.json");
