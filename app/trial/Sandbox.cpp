@@ -84,6 +84,16 @@ QString usualTrialFolder()
     return QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) + u"/rollcall"_s;
 }
 
+Result<std::shared_ptr<PrivateFolder>> makeTrialFolder(const QString &named)
+{
+    const QString parent = named.isEmpty() ? usualTrialFolder() : named;
+    QDir().mkpath(parent);
+    Result<std::unique_ptr<PrivateFolder>> made = PrivateFolder::make(parent, CopyName);
+    if (!made)
+        return made.error();
+    return std::shared_ptr<PrivateFolder>(std::move(made).value());
+}
+
 void removeTrialLeftovers()
 {
     PrivateFolder::removeLeftovers(usualTrialFolder(), CopyName);
@@ -107,14 +117,13 @@ Result<Sandbox> prepareSandbox(const TrialRequest &request)
     if (postgres.isEmpty())
         return Error{request.postgres.isEmpty() ? u"trial.no_postgres"_s : u"trial.no_initdb"_s, request.postgres};
 
-    const QString parent = request.folder.isEmpty() ? usualTrialFolder() : request.folder;
-    QDir().mkpath(parent);
-    Result<std::unique_ptr<PrivateFolder>> made = PrivateFolder::make(parent, CopyName);
+    Result<std::shared_ptr<PrivateFolder>> made = makeTrialFolder(request.folder);
     if (!made)
         return made.error();
     const std::shared_ptr<PrivateFolder> folder = std::move(made).value();
     if (const Result<void> furnished = furnish(*folder); !furnished)
-        return Error{furnished.error().code, u"%1: %2"_s.arg(parent, furnished.error().message)};
+        return Error{furnished.error().code,
+                     u"%1: %2"_s.arg(QFileInfo(folder->path()).path(), furnished.error().message)};
 
     // As the first process, the script takes all others with it. PostgreSQL refuses to run as root.
     QStringList arguments = u"--unshare-all --unshare-user --uid 1000 --gid 1000 --cap-drop ALL --new-session "

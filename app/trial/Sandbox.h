@@ -33,6 +33,9 @@ Result<Sandbox> prepareSandbox(const TrialRequest &request);
 /// Where copies are made by default. Not the temporary folder, which is often in memory.
 QString usualTrialFolder();
 
+/// A private folder in `named`, or else in the usual one. Blocks on the disk.
+Result<std::shared_ptr<PrivateFolder>> makeTrialFolder(const QString &named);
+
 /// Removes what a power failure or the like left there. Blocks on the disk.
 void removeTrialLeftovers();
 

@@ -153,6 +153,8 @@ void GuidePage::changeTrial(const QString &action)
         });
     } else if (m_draft.prepared()) {
         auto *dialog = new TrialDialog(m_theme, m_draft.prepared()->stage.to, window());
+        if (!m_guide.isRehearsal(m_cluster))
+            dialog->offerFetch(m_guide.clock(), trialInputs(*m_draft.prepared()), nameToType());
         connect(dialog, &TrialDialog::tried, this, keep);
         dialog->show();
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/TrialDialog.h"
 
+#include "base/PlainText.h"
 #include "base/TypedText.h"
 #include "guide/plan/TrialWording.h"
 #include "ui/Prompts.h"
@@ -46,9 +47,9 @@ TrialDialog::TrialDialog(const Theme &theme, const QString &version, QWidget *pa
     form->setContentsMargins({});
     m_fields->setLayout(form);
     m_dump = addPath(*form, tr("&Backup:"), u"trialDump"_s);
-    m_dump->setPlaceholderText(tr("A file or folder written by pg_dump"));
+    m_dump->setPlaceholderText(tr("Written by pg_dump, or by Rollcall's backup"));
     m_release = addPath(*form, tr("&Release:"), u"trialRelease"_s);
-    m_release->setPlaceholderText(tr("The vendor's tarball of %1, or its folder").arg(version));
+    m_release->setPlaceholderText(tr("The tarball of %1, its folder, or a saved image").arg(version));
     m_folder = addPath(*form, tr("&Make the copy in:"), u"trialFolder"_s, true);
     m_folder->setPlaceholderText(usualTrialFolder());
     card->addWidget(m_fields);
@@ -60,6 +61,9 @@ TrialDialog::TrialDialog(const Theme &theme, const QString &version, QWidget *pa
     card->addWidget(m_bar);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_fetchButton = buttons->addButton(tr("&Fetch from Host…"), QDialogButtonBox::ResetRole);
+    m_fetchButton->setObjectName(u"trialFetch"_s);
+    m_fetchButton->hide();
     m_open = buttons->addButton(tr("&Open Result…"), QDialogButtonBox::ResetRole);
     m_open->setObjectName(u"trialOpen"_s);
     m_open->setToolTip(tr("From rollcall trial on a larger computer"));
@@ -72,6 +76,105 @@ TrialDialog::TrialDialog(const Theme &theme, const QString &version, QWidget *pa
     connect(m_open, &QPushButton::clicked, this,
             [this] { choose(false, [this](const QString &path) { finish(loadTrialResult(path)); }); });
     resize(std::min(theme.unit(80), screen()->availableSize().width()), 0);
+    showState();
+}
+
+TrialDialog::~TrialDialog()
+{
+    for (const auto &[kind, fetched] : m_fetched) {
+        if (fieldOf(kind)->text() == fetched.path)
+            fieldOf(kind)->clear(); // or the next dialog would offer a file that is gone
+    }
+}
+
+void TrialDialog::offerFetch(Clock &clock, std::vector<TrialInput> inputs, const QString &typed)
+{
+    m_clock = &clock;
+    m_inputs = std::move(inputs);
+    m_fetchButton->show();
+    connect(m_fetchButton, &QPushButton::clicked, this, [this, typed] { askToFetch(typed); });
+    showState();
+}
+
+void TrialDialog::askToFetch(const QString &typed)
+{
+    Prompts::Confirmation question{.title = tr("Fetch from the host"),
+                                   .text = {},
+                                   .confirm = tr("&Run"),
+                                   .typed = typed,
+                                   .refuse = tr("Cancel"),
+                                   .help = u"trial"_s};
+    std::vector<TrialInput> wanted;
+    QStringList remarks;
+    QStringList byHand;
+    for (const TrialInput &input : m_inputs) {
+        const bool isImage = input.kind == TrialInput::Kind::Image;
+        if (isImage && !m_release->text().trimmed().isEmpty())
+            continue;
+        const RemoteCommand &remote = input.remote;
+        const QString jump = remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(remote.jumpHost);
+        const QString host = plainText(input.host);
+        question.sections.push_back({remote.login.isEmpty()
+                                         ? tr("Not included: run this yourself on %1").arg(host)
+                                         : tr("On %1 (ssh %2)").arg(host, QString(jump + remote.login)),
+                                     {u"$ "_s + (remote.login.isEmpty() ? input.pasted() : remote.shell)}});
+        if (remote.login.isEmpty()) {
+            byHand << u"%1$ %2"_s.arg(host, input.pasted());
+            continue;
+        }
+        wanted.push_back(input);
+        remarks << (isImage ? tr("The pulled image stays on the host.")
+                            : tr("The dump reads the whole database, and holds your users' data."));
+    }
+    if (wanted.empty())
+        return DialogPrompts().showError(this, question.title,
+                                         tr("Rollcall has no ssh login for this. Add one in Setup, or run these "
+                                            "commands yourself."),
+                                         byHand.join(u"\n\n"_s));
+    const QString folder = m_folder->text().trimmed();
+    question.text = tr("Run these commands? Their output is saved in %1, where only you can read it, and deleted when "
+                       "the trial's dialog closes.")
+                        .arg(folder.isEmpty() ? usualTrialFolder() : folder) +
+                    u"\n\n"_s + remarks.join(u' ');
+    DialogPrompts().confirm(this, question, [this, wanted] { fetch(wanted); });
+}
+
+/// One after the other; the first failure ends it.
+void TrialDialog::fetch(std::vector<TrialInput> inputs)
+{
+    const TrialInput input = inputs.front();
+    inputs.erase(inputs.begin());
+    m_fetch = std::make_unique<TrialFetch>(*m_clock, input, expandHome(m_folder->text().trimmed()));
+    connect(m_fetch.get(), &TrialFetch::progressed, this, [this, input](qint64 bytes) { showFetching(input, bytes); });
+    connect(m_fetch.get(), &TrialFetch::finished, this, [this, input, inputs](const Result<QString> &path) {
+        if (!path)
+            return stopFetching(trialRefusal(path.error(), words::wording()));
+        m_fetched[input.kind] = {std::move(m_fetch), path.value()};
+        fieldOf(input.kind)->setText(path.value());
+        if (!inputs.empty())
+            return fetch(inputs);
+        speech::setStatus(*m_line, tr("Fetching is done. Closing this dialog deletes the fetched files."));
+        (m_start->isEnabled() ? static_cast<QWidget *>(m_start) : m_release)->setFocus();
+    });
+    m_bar->setMaximum(0);
+    showFetching(input, 0);
+    showState();
+}
+
+void TrialDialog::showFetching(const TrialInput &input, qint64 bytes)
+{
+    const QString text = input.kind == TrialInput::Kind::Dump ? tr("Fetching the dump from %1: %2")
+                                                              : tr("Fetching the image from %1: %2");
+    m_line->setText(text.arg(plainText(input.host), QLocale().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat)));
+}
+
+void TrialDialog::stopFetching(const QString &why)
+{
+    if (!m_fetch) // it ended while the question was open
+        return;
+    m_fetch->disconnect(this);
+    m_fetch.release()->deleteLater();
+    speech::setStatus(*m_line, why);
     showState();
 }
 
@@ -140,15 +243,28 @@ void TrialDialog::finish(const Result<TrialResult> &result)
 
 void TrialDialog::showState()
 {
-    m_fields->setEnabled(!m_run);
-    m_open->setEnabled(!m_run);
-    m_start->setEnabled(!m_run && !m_dump->text().trimmed().isEmpty() && !m_release->text().trimmed().isEmpty());
+    const bool isBusy = m_run || m_fetch;
+    m_fields->setEnabled(!isBusy);
+    m_open->setEnabled(!isBusy);
+    m_fetchButton->setEnabled(!isBusy);
+    m_start->setEnabled(!isBusy && !m_dump->text().trimmed().isEmpty() && !m_release->text().trimmed().isEmpty());
     m_line->setVisible(!m_line->text().isEmpty());
-    m_bar->setVisible(m_run != nullptr);
+    m_bar->setVisible(isBusy);
 }
 
 void TrialDialog::reject()
 {
+    if (m_fetch) {
+        DialogPrompts().confirm(this,
+                                {.title = tr("Stop fetching?"),
+                                 .text = tr("The connection is closed, and the unfinished file is deleted."),
+                                 .confirm = tr("&Stop Fetching"),
+                                 .typed = {},
+                                 .refuse = tr("&Keep Running"),
+                                 .destroys = true},
+                                [this] { stopFetching(tr("Fetching was stopped, and the unfinished file deleted.")); });
+        return;
+    }
     if (!m_run) {
         QDialog::reject();
         return;

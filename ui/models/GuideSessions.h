@@ -99,6 +99,7 @@ public:
     HostAccess *hosts() const { return m_hosts; }
 
     QDateTime utc() const { return m_clock.utc(); }
+    Clock &clock() const { return m_clock; }
 
 Q_SIGNALS:
     /// The cluster's procedure began, changed or was closed, or an interrupted one was found or set aside.

@@ -266,6 +266,12 @@ QString trialRefusal(const Error &error, const Wording &wording)
                                       "Mattermost 6.5 or later, and a folder in which programs may run.")},
         {u"trial.disk"_s, QT_TRANSLATE_NOOP("Wording", "The copy would leave less than 1 GB free in {value}. Choose a "
                                                        "folder on a larger disk, or use another computer.")},
+        {u"trial.fetch"_s, QT_TRANSLATE_NOOP("Wording", "Fetching failed on {value}")},
+        {u"trial.password"_s,
+         QT_TRANSLATE_NOOP("Wording", "{value} asks for a password, which Rollcall cannot enter. Run the command there "
+                                      "yourself, save its output to a file, and choose that file here.")},
+        {u"trial.unwritable"_s,
+         QT_TRANSLATE_NOOP("Wording", "The file could not be saved ({value}). Choose another folder for the copy.")},
         {u"trial.killed"_s,
          QT_TRANSLATE_NOOP(
              "Wording",
