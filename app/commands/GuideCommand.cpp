@@ -322,7 +322,8 @@ void GuideCommand::finish()
             return fail(prepared.steps->error());
         else // the path is known, and the steps are the vendor's
             complain(m_terminal.errors, prepared.steps->error().message);
-    } else if ((m_wish.kind().isFailover() || (m_wish.kind().isRepair() && m_invocation.isJson)) &&
+    } else if ((m_wish.kind().isFailover() ||
+                ((m_wish.kind().isRepair() || m_wish.kind().copiesData()) && m_invocation.isJson)) &&
                !prepared.steps->ok()) {
         complain(m_terminal.errors, prepared.steps->error().message);
     }

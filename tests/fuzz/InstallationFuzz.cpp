@@ -14,6 +14,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
         QStringList words{seen.databaseHost, seen.databaseName, seen.postgres, seen.glibc};
         for (const Installation::Server &server : seen.servers)
             words << server.unit << server.user << server.group;
+        for (const Installation::Cluster &cluster : seen.clusters)
+            words << cluster.version << cluster.name;
+        words += seen.imageTags.values();
+        const QString data = seen.mounted(QStringLiteral("mattermost"), QStringLiteral("/mattermost/data"));
+        fuzz::require(data.isEmpty() || data.startsWith(u'/'));
         for (const QString &word : std::as_const(words))
             fuzz::require(!word.startsWith(u'-') && !word.contains(u' ') && !word.contains(u'/'));
     }

@@ -88,7 +88,7 @@ std::vector<PlanOutline::Line> trialPart(const Preparation &prepared, const Plan
     std::vector<PlanOutline::Line> lines = outline.trial.lines;
     const std::optional<TrialResult> &trial = prepared.plan.trial;
     if (!trial) {
-        if (prepared.canBeTried && !lines.empty())
+        if (prepared.canBeTried && !lines.empty() && lines.back().sql.isEmpty())
             lines.back().details << phrases.say(
                 {QT_TRANSLATE_NOOP("Wording", "Run {command}, then plan with {option}.")},
                 {{"command", u"rollcall trial DUMP RELEASE -o trial.json"_s}, {"option", u"--trial trial.json"_s}});

@@ -148,7 +148,7 @@ private:
                 step.traits.add(kept);
         }
         if (!forward.back.lost.isEmpty())
-            step.why = forward.back.text;
+            step.why = m_request.kind().copiesData() ? forward.back.lost : forward.back.text;
         step.entry = gates(from.backEntry, step.id + u".before"_s, nodes);
         for (Gate &gate : step.entry) { // on the way back, it is another step that drains
             const QString group = m_nodes.groupName(nodes);

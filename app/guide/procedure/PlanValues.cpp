@@ -321,7 +321,7 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
     if (name == "install"_L1)
         return installationOf(node.install);
     if (name == "configFolder"_L1 && node.install.composeFiles.isEmpty())
-        return node.install.path + u"/config"_s;
+        return filledText(u"{installPath}/config"_s, node.name);
     if (name == "composeFolder"_L1)
         return node.install.composeFiles.value(0).section(u'/', 0, -2);
     return {};

@@ -247,6 +247,10 @@ bool mayHaveMigrated(const RolloutState &state, const ClusterState &cluster)
 std::vector<GuideText> lossNotices(const ProcedurePlan &plan)
 {
     const QMap<QString, QString> &values = plan.request.values;
+    for (const ProcedureStep &step : plan.steps) {
+        if (plan.request.kind().copiesData() && step.name().startsWith(u"undo-") && !step.why.isEmpty())
+            return {step.why};
+    }
     if (!values.contains(u"schema"_s))
         return {};
     const bool mayHaveMoved = values[u"schema"_s] != u"same";

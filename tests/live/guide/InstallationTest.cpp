@@ -22,12 +22,19 @@ protected:
     {
         TearDown();
         write(u"opt/matter most/config/config.json"_s,
-              "{\n  \"DataSource\": \"" + dataSource + "\",\n  \"DataSourceReplicas\": []\n}");
+              "{\n  \"DataSource\": \"" + dataSource +
+                  "\",\n  \"DataSourceReplicas\": [],\n"
+                  "  \"FileSettings\": {\n    \"DriverName\": \"local\",\n    \"Directory\": \"/mnt/up loads\"\n  },\n"
+                  "  \"PluginSettings\": {\n    \"Directory\": \"./plugins\"\n  }\n}");
         run(u"mkdir -p 'opt/matter most/bin' && cp /bin/sleep 'opt/matter most/bin/mattermost'"_s);
         m_server.setEnvironment(variables + QStringList{u"PATH=/bin"_s});
         m_server.start(path(u"opt/matter most/bin/mattermost"_s), {u"600"_s});
         EXPECT_TRUE(m_server.waitForStarted());
-        program(u"systemctl"_s, "echo " + QByteArray::number(m_server.processId()));
+        write(u"variables"_s, variables.join(u'\n').toUtf8() + '\n');
+        program(u"systemctl"_s,
+                "case $* in *MainPID*) echo " + QByteArray::number(m_isStopped ? 0 : m_server.processId()) +
+                    ";; *EnvironmentFiles*) echo '" + path(u"variables"_s).toUtf8() + " (ignore_errors=no)';; esac");
+        program(u"pg_lsclusters"_s, "echo '15 main 5432 online postgres /var/lib/postgresql/15/main /var/log/15.log'");
         program(u"runuser"_s, "echo '15.8 (Debian 15.8-1)'; echo 12");
         program(u"docker"_s, "echo 'Site.container=chat|mattermost/mattermost-team-edition:10.11.2|running||'");
         m_mayFail = true;
@@ -43,6 +50,7 @@ protected:
     }
 
     QProcess m_server;
+    bool m_isStopped = false;
 };
 
 TEST_F(InstallationTest, ATarballAndItsDatabaseAreSeen)
@@ -73,6 +81,33 @@ TEST_F(InstallationTest, TheDatabaseIsTheOneThatTheServerUses)
                                  u"MM_SQLSETTINGS_DATASOURCE=mm:secret@tcp(db:3306)/chat"_s,
                                  u"MM_SQLSETTINGS_DATASOURCE=postgres://mm:1/secret@db/chat"_s})
         EXPECT_EQ(read(unused, {other}).databaseName, QString()) << other.toStdString();
+}
+
+TEST_F(InstallationTest, TheDataOfAStoppedServerIsFound)
+{
+    m_isStopped = true;
+    const QByteArray source = "postgres://mmuser:secret@localhost/talk";
+    Installation seen = read(source);
+    EXPECT_EQ(QString(seen.databaseName + seen.uploadsFolder), u"talk/mnt/up loads");
+    EXPECT_TRUE(seen.ownCluster() && !seen.lastBackup);
+    seen = read(source, {u"MM_FILESETTINGS_DRIVERNAME=amazons3"_s,
+                         u"MM_SQLSETTINGS_DATASOURCE=\"postgres://mm:secret@db/chat\""_s});
+    EXPECT_EQ(QString(seen.databaseName + u' ' + seen.uploadsDriver), u"chat amazons3");
+    EXPECT_FALSE(seen.ownCluster());
+    EXPECT_EQ(read(source, {u"MM_CONFIG=/etc/chat.json"_s}).uploadsFolder, QString());
+}
+
+TEST_F(InstallationTest, TheLastBackupIsKnownWhileItExists)
+{
+    read({});
+    run(u"mkdir 'a backup' && touch 'a backup'/SHA256SUMS 'a backup'/data.tar && ln -s \"$PWD/a backup\" 'opt/matter most/.rollcall-backup'"_s);
+    const std::optional<Installation::Backup> last = read({}).lastBackup;
+    ASSERT_TRUE(last);
+    EXPECT_TRUE(last->folder.endsWith(u"/a backup") && last->hasUploads);
+    EXPECT_EQ(last->madeAt.toSecsSinceEpoch(),
+              QFileInfo(path(u"a backup/SHA256SUMS"_s)).lastModified().toSecsSinceEpoch());
+    run(u"rm -r 'a backup'"_s);
+    EXPECT_FALSE(read({}).lastBackup);
 }
 
 } // namespace

@@ -12,6 +12,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QTemporaryFile>
 #include <gmock/gmock.h>
 #include <set>
@@ -45,6 +46,9 @@ std::vector<FrontEndRequest> frontEndRequests()
         {u"restart"_s, {.procedure = u"restart"_s}},
         {u"database-failover db2"_s, {.procedure = u"database-failover"_s, .node = u"db2"_s}},
         {u"maintain"_s, {.procedure = u"maintain"_s}},
+        {u"backup --folder /mnt/b"_s, {.procedure = u"backup"_s, .values = {{u"backupFolder"_s, u"/mnt/b"_s}}}},
+        {u"restore /mnt/b/one"_s, {.procedure = u"restore"_s, .values = {{u"backup"_s, u"/mnt/b/one"_s}}}},
+        {u"upgrade-database"_s, {.procedure = u"upgrade-database"_s}},
         {u"capture"_s, {.procedure = u"capture"_s}},
     };
 }
@@ -135,6 +139,8 @@ protected:
             draft.setKeys(form.keys);
         if (form.isConfigInDatabase)
             draft.setConfigInDatabase(true);
+        for (const auto &[name, value] : form.values.asKeyValueRange())
+            draft.setValue(name, value);
 
         FrontEndAnswer answer{
             {}, draft.outline().blockers.empty() ? draft.objection() : draft.outline().blockers.front().text};
@@ -173,7 +179,9 @@ TEST_P(SameSteps, FromCommandAndWindow)
         procedures.insert(request.form.procedure);
         const FrontEndAnswer command = fromCommand(request.arguments);
         const FrontEndAnswer window = fromWindow(request.form);
-        EXPECT_EQ(command.steps, window.steps);
+        static const QRegularExpression Time(QStringLiteral("[0-9]{8}T[0-9]{6}Z"));
+        EXPECT_EQ(QStringList(command.steps).replaceInStrings(Time, {}),
+                  QStringList(window.steps).replaceInStrings(Time, {}));
         EXPECT_THAT(command.refusal.toStdString(), testing::HasSubstr(window.refusal.toStdString()));
         const QString all = command.steps.join(u'\n');
         EXPECT_TRUE(proxy() == u"nginx" || !all.contains(u"nginx"));
@@ -185,6 +193,8 @@ TEST_P(SameSteps, FromCommandAndWindow)
             EXPECT_TRUE(all.contains(u"id-app2")) << "each node of a group is drained";
         if (request.form.procedure == u"config-repair")
             EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("needs a token"));
+        else if (request.form.procedure == u"upgrade-database" && installation() != u"docker")
+            EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("has replicas"));
         else if (installation() != u"docker" || request.form.procedure == u"restart")
             EXPECT_FALSE(window.steps.isEmpty()) << window.refusal.toStdString();
     }

@@ -61,10 +61,20 @@ public:
         const bool leavesNewData =
             back.request.kind().copiesData() &&
             !back.request.undo.filter(u".start-"_s).filter(QRegularExpression(u"restored|copy"_s)).isEmpty();
+        if (leavesNewData && lossNotices(back).empty())
+            m_fault(u"the rollback does not begin with what is lost"_s);
         if (const auto losses = lossesOf(m_bench.rollout->state(), m_bench.cluster.last);
             losses.empty() == leavesNewData)
             m_fault(losses.empty() ? u"it does not say what is lost"_s
                                    : QString(u"this is not lost: "_s + losses.front().english()));
+    }
+
+    void expectOfferOfDump(const ProcedurePlan &back)
+    {
+        const std::optional<DumpOffer> offer = dumpOfferOf(m_bench.rollout->state());
+        const bool isDue = back.request.kind().isUpgrade() && back.request.values.value(u"schema"_s) != u"same";
+        if (m_bench.rollout->state().isOver() && (offer && QFile::exists(offer->path)) != isDue)
+            m_fault(u"the dump is offered without need, or is not"_s);
     }
 
     void expectLoss(qsizetype posts)

@@ -175,6 +175,7 @@ private:
         if (back) {
             m_hasAnnouncedDowntime = back.value().hasDowntime();
             follow(back.value());
+            m_words.expectOfferOfDump(back.value());
         }
     }
 

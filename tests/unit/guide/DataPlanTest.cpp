@@ -1,0 +1,173 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plans for a backup, a restore and the database's upgrade. Their commands are run by the walk.
+#include "RolloutBench.h"
+#include "guide/plan/PlanOutline.h"
+
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+const QString OnDebian = u"Site.uploads=./data/\nSite.database=localhost|mattermost|\nSite.postgres=13.21|900\n"
+                         "Site.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main /var/log/13.log\n"_s;
+const QString InCompose =
+    u"Site.uploads=./data/\nSite.database=db|mattermost|5432\nSite.postgres=13.21\nSite.image=db|mirror:5000/"
+    u"postgres:13.21-bookworm\n"
+    "Site.mount=db|/var/lib/postgresql/data|/srv/chat/volumes/db/data\nSite.mount=mattermost|/mattermost/config|/srv/"
+    "chat/config\n"
+    "Site.mount=mattermost|/mattermost/data|/mnt/uploads\n"_s;
+
+struct DataSite
+{
+    DataSite(const ProcedureRequest &choices, const QString &read)
+        : bench(1, [&read](ClusterFile &file) {
+              if (read.contains(u"Site.mount"))
+                  file.install = {.kind = InstallSettings::Kind::Docker,
+                                  .path = u"/mattermost"_s,
+                                  .service = u"mattermost"_s,
+                                  .composeFiles = {u"/srv/chat/compose.yml"_s}};
+          })
+    {
+        static const GuideRules rules = GuideRules::load(u"mattermost"_s);
+        GuideRequest request{choices};
+        request.answers.add(u"app1"_s, read);
+        made = prepare(*bench.cluster.sweep(), request, rules);
+    }
+    std::string commands() const
+    {
+        QString all;
+        for (const ProcedureStep &step : made.steps->value().steps) {
+            for (const ProcedureCommand &command : step.commands)
+                all += command.host + u"$ "_s + command.run + u'\n';
+        }
+        return all.toStdString();
+    }
+    std::string said() const
+    {
+        const PlanOutline outline = outlineOf(made, {});
+        QStringList lines{made.steps->ok() ? QString() : made.steps->error().message};
+        std::ranges::transform(outline.blockers, std::back_inserter(lines), &Blocker::text);
+        std::ranges::transform(outline.warnings, std::back_inserter(lines), &PlanOutline::Line::text);
+        std::ranges::transform(outline.checks, std::back_inserter(lines), &Check::message);
+        return lines.join(u'\n').toStdString();
+    }
+
+    RolloutBench bench;
+    Preparation made;
+};
+
+ProcedureRequest restoreOf(const QString &backup)
+{
+    return {.procedure = u"restore"_s, .values = {{u"backup"_s, backup}}};
+}
+
+TEST(DataPlan, ABackupTakesTheFoldersThatWereSeen)
+{
+    const ProcedureRequest backup{.procedure = u"backup"_s};
+    const DataSite compose(backup, InCompose);
+    EXPECT_THAT(compose.commands(), AllOf(HasSubstr("config=/srv/chat/config "), HasSubstr("data=/mnt/uploads"),
+                                          HasSubstr("ps -q db |"), Not(HasSubstr("database$"))));
+    EXPECT_FALSE(compose.made.steps->value().step(u"confirm-folders"_s));
+    EXPECT_FALSE(compose.made.steps->value().hasDowntime());
+    EXPECT_THAT(DataSite(backup, u"Site.uploads=/mnt/files/\n"_s + OnDebian).commands(), HasSubstr("data=/mnt/files;"));
+
+    const DataSite unread(backup, {});
+    EXPECT_TRUE(unread.made.steps->value().step(u"confirm-folders"_s));
+    EXPECT_THAT(unread.said(), AllOf(HasSubstr("same disk"), HasSubstr("stays on the database's host")));
+
+    const DataSite s3(backup, u"Site.store=amazons3\n"_s + OnDebian);
+    EXPECT_THAT(s3.commands(), Not(HasSubstr("mattermost/data")));
+    EXPECT_THAT(s3.said(), HasSubstr("are not in this backup"));
+}
+
+TEST(DataPlan, RefusesWhatWouldNotBeSafeInACommand)
+{
+    const auto into = [](const QString &folder) {
+        return DataSite({.procedure = u"backup"_s, .values = {{u"backupFolder"_s, folder}}}, OnDebian);
+    };
+    EXPECT_THAT(into(u"/opt/mattermost/data/../data/old/"_s).said(), HasSubstr("inside a folder that it copies"));
+    EXPECT_THAT(into(u"backups"_s).said(), HasSubstr("not a full path"));
+    EXPECT_THAT(into(u"/mnt/it's here"_s).commands(), HasSubstr(R"('/mnt/it'\''s here')"));
+    EXPECT_THAT(DataSite(restoreOf({}), OnDebian).said(), HasSubstr("Name the backup"));
+    ProcedureRequest forged = restoreOf(u"/b"_s);
+    forged.values.insert(u"dbName"_s, u"a\"; DROP TABLE posts; --"_s);
+    EXPECT_THAT(DataSite(forged, OnDebian).said(), HasSubstr("is not a database's name"));
+}
+
+TEST(DataPlan, ADumpRestoresOnlyTheDatabase)
+{
+    const DataSite site(restoreOf(u"/home/a/mattermost-10.11.2.dump"_s), OnDebian);
+    EXPECT_THAT(site.commands(),
+                AllOf(HasSubstr("</home/a/mattermost-10.11.2.dump"), Not(HasSubstr("/opt/mattermost"))));
+    EXPECT_THAT(site.said(), HasSubstr("Only the database is restored"));
+}
+
+TEST(DataPlan, TheNewDatabaseLiesBesideTheOldOne)
+{
+    const ProcedureRequest upgrade{.procedure = u"upgrade-database"_s};
+    EXPECT_THAT(DataSite(upgrade, InCompose).commands(),
+                AllOf(HasSubstr("$a POSTGRES_IMAGE_TAG=17-bookworm"),
+                      HasSubstr("$a POSTGRES_DATA_PATH=./volumes/db/data-17-2")));
+    EXPECT_THAT(DataSite(upgrade, QString(InCompose).replace(u"/srv/chat/volumes/db/data"_s,
+                                                             u"/var/lib/docker/volumes/db/_data"_s))
+                    .commands(),
+                HasSubstr("$a POSTGRES_DATA_PATH=./data-17-2"));
+    EXPECT_THAT(DataSite(upgrade, QString(OnDebian).replace(u"/var/lib/postgresql/13/main"_s, u"/ssd/pg"_s)).commands(),
+                HasSubstr(" 13 main /ssd/data-17-2"));
+}
+
+TEST(DataPlan, SaysWhyADatabaseCannotBeUpgraded)
+{
+    const auto refusal = [](const QString &read, const QString &to = {}) {
+        const DataSite site({.procedure = u"upgrade-database"_s, .to = to}, read);
+        EXPECT_EQ(site.made.decision, Plan::Decision::Refuse);
+        return site.said();
+    };
+    EXPECT_THAT(refusal(QString(OnDebian).replace(u"online"_s, u"online,patroni"_s)), HasSubstr("Patroni manages"));
+    EXPECT_THAT(refusal(QString(OnDebian).replace(u"online"_s, u"online,recovery"_s)), HasSubstr("has replicas"));
+    EXPECT_THAT(refusal(OnDebian, u"13"_s), HasSubstr("PostgreSQL 13 is running"));
+    EXPECT_THAT(refusal(InCompose, u"18"_s), HasSubstr("another mount"));
+    EXPECT_THAT(refusal({}), HasSubstr("does not know which PostgreSQL"));
+}
+
+TEST(DataPlan, AnUpgradeThatNeedsANewerDatabaseOffersItFirst)
+{
+    const ProcedureRequest upgrade{.procedure = u"upgrade-with-downtime"_s, .to = u"11.7.13"_s};
+    const std::vector<Blocker> blockers = blockersOf(DataSite(upgrade, InCompose).made);
+    EXPECT_EQ(std::ranges::count(blockers, u"17"_s, &Blocker::firstStage), 1);
+    const DataSite managed(upgrade, QString(OnDebian).replace(u"online"_s, u"online,patroni"_s));
+    EXPECT_EQ(std::ranges::count(blockersOf(managed.made), u"17"_s, &Blocker::firstStage), 0);
+    EXPECT_THAT(managed.said(), HasSubstr("Rollcall cannot guide that. Patroni"));
+}
+
+TEST(DataPlan, ThePlanKnowsTheLastBackup)
+{
+    const ProcedureRequest upgrade{.procedure = u"upgrade-with-downtime"_s, .to = u"10.11.3"_s};
+    const DataSite none(upgrade, OnDebian);
+    EXPECT_THAT(none.said(), Not(HasSubstr("last backup")));
+    const auto madeDaysAgo = [&](int days) {
+        return DataSite(upgrade, OnDebian + u"Site.backup=%1|data.tar|/b/one"_s.arg(
+                                                none.bench.cluster.last->utc.addDays(-days).toSecsSinceEpoch()))
+            .said();
+    };
+    EXPECT_THAT(madeDaysAgo(6), AllOf(HasSubstr("last backup that Rollcall made is from"), HasSubstr("/b/one")));
+    EXPECT_THAT(madeDaysAgo(8), HasSubstr("over a week old"));
+}
+
+TEST(DataPlan, TheLossIsCountedFromTheOutputAlone)
+{
+    const auto judged = [](const QString &output) { return judgeProof(ProofKind::Losses, output, {}, {}); };
+    EXPECT_THAT(judged(u"Not in the backup: posts=1200 files=0 accounts=3\r\n"_s).evidence.english().toStdString(),
+                HasSubstr("posts: 1200, uploads: 0, accounts: 3"));
+    EXPECT_THAT(judged(u"ERROR: no such table\nNot in the backup: unknown"_s).evidence.english().toStdString(),
+                HasSubstr("It is unknown"));
+    EXPECT_FALSE(judged(u"$ psql || echo 'Not in the backup: unknown'"_s).isGood);
+}
+
+} // namespace
+} // namespace rollcall::test
