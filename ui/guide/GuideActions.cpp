@@ -86,6 +86,8 @@ void GuidePage::act(const QString &action, const QString &row)
         m_draft.allowUnknownMajor();
     else if (action == "upgrade-database"_L1 || action == "restore"_L1)
         reveal({.search = action + u' ' + row});
+    else if (action == "backup"_L1)
+        reveal({.search = action});
     else if (action == "hosts"_L1)
         readHosts(true);
     else if (action == "check"_L1)

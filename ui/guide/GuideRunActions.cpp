@@ -110,6 +110,8 @@ void GuidePage::runRest()
                                    .text = {},
                                    .confirm = tr("&Run"),
                                    .typed = nameToType()};
+    const ProcedureStep *step = running->state().current();
+    question.destroys = step && step->traits.has(PlanTrait::AsksAgain);
     addGoAhead(question, scope.value());
     m_prompts.confirm(this, question, [this, running, shown = scope.value()] {
         if (!running || running->state().isOver())

@@ -76,14 +76,17 @@ public:
             basis << say(
                 m_pace.isBackupLongest && m_pace.measured > knownTime(soak) / 2
                     ? QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here, most of it the backup.")
-                    : QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here, plus soak time."));
+                : std::ranges::any_of(m_steps->steps, &ProcedureStep::isSoak)
+                    ? QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here, plus soak time.")
+                    : QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here."));
         QStringList untimed;
         for (const GuideText &name : m_pace.untimed)
             untimed << name.in(m_language);
         if (!untimed.isEmpty())
             basis << m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Not timed on this site yet: {steps}.")},
                                    {{"steps", m_phrases.list(untimed)}});
-        basis << migrations();
+        if (!m_steps->kind().isRestore())
+            basis << migrations();
         basis.removeAll(QString());
         if (isTimed()) {
             const double seconds = 60.0 * *minutes(soak);

@@ -76,7 +76,7 @@ PastTimes pastTimesOf(const RolloutState &state)
         // A backup that was only confirmed may have been made the night before.
         if (!step.isSoak && (first != state.runs.end() || !step.traits.has(PlanTrait::BacksUp)))
             note(key, from, state.times[i].doneAt);
-        if (key == u"stop")
+        if (key == u"stop" && !plan.kind().isDatabaseUpgrade()) // that one copies all data in between
             stoppedAt = from;
         else if (key == u"start" && stoppedAt.isValid())
             note(AwayKey, std::exchange(stoppedAt, {}), healthySince(state, step, step.nodes.value(0)));

@@ -208,6 +208,14 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             return Error{u"rollback.outdated"_s, u"%1 has been changed to %2 since this journal ended"_s.arg(
                                                      target->settings.name, Wording::plain(*target->version))};
     }
+    // A later version may not run on the old database server, and its migrations are not in the old data.
+    const QString ran = request.values.value(u"version"_s);
+    for (const TargetStatePtr &target : cluster.targets) {
+        if (plan.kind().isDatabaseUpgrade() && plan.nodes.contains(target->settings.name) && target->version &&
+            !ran.isEmpty() && withoutEdition(target->version) != ran)
+            return Error{u"rollback.outdated"_s, u"%1 has been changed to %2 since; roll that back first"_s.arg(
+                                                     target->settings.name, Wording::plain(*target->version))};
+    }
     request.values.insert(u"priorAccount"_s, accountForRollback(state, cluster));
     // As if it were still under way: a journal that is over opens with any cluster file.
     RolloutState open = state;
