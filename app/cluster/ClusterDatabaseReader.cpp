@@ -28,6 +28,10 @@ void readDatabaseServer(FaultList &faults, const JsonAt &at, ClusterFile &file)
         object.fault("name"_L1, FileText::tr("expected a name that no node, proxy or other server has"));
     if (std::ranges::any_of(file.database.servers, hasAddress))
         object.fault("host"_L1, FileText::tr("expected a host and port that no other server has"));
+    if (object.isObject() && !object.has("host"_L1) && !object.has("service"_L1))
+        faults.add({at.value, at.entry, memberPath(at.path, u"host"_s)}, FileText::tr("this key is required"));
+    if (!server.service.isEmpty() && !file.composeNode().isValid())
+        object.fault("service"_L1, FileText::tr("expected a node with install.composeFiles"));
     file.database.servers.push_back(server);
 }
 

@@ -153,6 +153,15 @@ Result<void> ClusterFile::save(const QString &path) const
     return {};
 }
 
+TargetId ClusterFile::composeNode() const
+{
+    for (TargetId id{0}; isNode(id); ++id.value) {
+        if (!settings(id).install.composeFiles.isEmpty())
+            return id;
+    }
+    return {};
+}
+
 QString ClusterFile::databaseName() const
 {
     return database.name.isEmpty() ? profileOf(product).database : database.name;
@@ -262,6 +271,14 @@ TargetSettings ClusterFile::settings(TargetId id) const
         folding.tls = database.tls.value_or(TlsSettings());
         folding.install = {InstallSettings::Kind::Package, u"/var/lib/postgresql"_s, folding.product};
         folding.ssh = server.ssh;
+        if (const TargetId beside = server.service.isEmpty() ? TargetId() : composeNode(); beside.isValid()) {
+            const TargetSettings node = settings(beside);
+            folding.install.kind = InstallSettings::Kind::Docker;
+            folding.install.service = server.service;
+            folding.install.composeFiles = node.install.composeFiles;
+            folding.url.setHost(server.host.isEmpty() ? node.url.host() : server.host);
+            folding.ssh = server.ssh.isEmpty() ? node.ssh : server.ssh;
+        }
     }
     if (!id.isValid() || id.index() >= nodes.size())
         return folding;

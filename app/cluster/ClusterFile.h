@@ -103,9 +103,10 @@ struct ProxySettings
 struct DatabaseServer
 {
     QString name;
-    QString host;
+    QString host; ///< may be empty with `service`
     int port = 5432;
     QString ssh = {};
+    QString service = {}; ///< in the Compose project of ClusterFile::composeNode()
     bool operator==(const DatabaseServer &) const = default;
 };
 
@@ -276,6 +277,8 @@ struct TargetSettings
 
     bool isNode() const { return !isProxy && !isDatabase && !isWorkload; }
     bool isPod() const { return slot > 0; }
+    /// A database server whose status psql reads inside its container, over ssh.
+    bool isReadInContainer() const { return isDatabase && !login && !install.composeFiles.isEmpty(); }
     /// The name under which its figures are stored.
     QString seriesName() const { return isPod() ? QStringLiteral("pod %1").arg(slot) : name; }
 };
@@ -372,6 +375,8 @@ public:
     bool isDatabase(TargetId id) const { return id >= databaseId(0) && id.value < targetCount(); }
     TargetId workloadId() const { return kubernetes ? TargetId{databaseId(0).value - 1} : TargetId{}; }
     bool isPod(TargetId id) const { return isNode(id) && nodes[id.index()].slot > 0; }
+    /// The first node that Docker Compose runs; invalid if there is none.
+    TargetId composeNode() const;
     /// `database.name`, or the product's default.
     QString databaseName() const;
     bool hasProxy() const { return !publicUrl.isEmpty(); }

@@ -200,8 +200,11 @@ void readProxy(const ObjectReading &owner, ProxySettings &proxy, AccessLogSettin
     for (const QString &key : knownKeys(FileSection::Proxy).sliced(1)) {
         if (key == "statsUrl"_L1 || key == "login"_L1 || key == "accessLog"_L1)
             continue;
-        const std::optional<QString> value = object.text(QLatin1StringView(key.toLatin1()), isProxyValue,
-                                                         FileText::tr("1 to 300 characters without a semicolon"));
+        const std::optional<QString> value =
+            key == "containerName"_L1
+                ? object.text("containerName"_L1, isServiceName, FileText::tr("the name of a service or a container"))
+                : object.text(QLatin1StringView(key.toLatin1()), isProxyValue,
+                              FileText::tr("1 to 300 characters without a semicolon"));
         if (value && own.values.contains(key))
             proxy.values.insert(key, *value);
         else if (value)
