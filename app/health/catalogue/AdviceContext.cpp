@@ -371,8 +371,17 @@ Step AdviceContext::step(const StepText &shared) const
     QByteArray command;
     if (m_node.isNode())
         fitToPackage(step, command, m_node, m_finding.code);
+    const ClusterFile &file = *m_phrases.file();
+    const bool isOnDatabase = step.where == Where::Database || (step.where == Where::Node && m_node.isDatabase);
+    const std::optional<TargetSettings> database = isOnDatabase ? databaseContainerOf(file, m_node) : std::nullopt;
+    const QString proxy = proxyContainerOf(file);
+    if (step.command.text && (database || !proxy.isEmpty())) {
+        const QString usual = QString::fromUtf8(step.command.text);
+        command = (database ? inDatabaseContainer(usual, *database) : inProxyContainer(usual, proxy)).toUtf8();
+        step.command.text = command.constData();
+    }
     Step result;
-    const QString text = filled(m_phrases.text({step.text}), [this](QStringView name) {
+    const QString text = filled(inProxyContainer(m_phrases.text({step.text}), proxy), [this](QStringView name) {
         const QString known = value(name);
         return known.isNull() ? known : Wording::plain(known, 80);
     });
@@ -385,10 +394,9 @@ Step AdviceContext::step(const StepText &shared) const
             {QT_TRANSLATE_NOOP(
                 "Wording", "{step} First make sure that no migration is pending, or the start empties the database.")},
             {{"step", result.text}});
-    const bool isOnDatabase = step.where == Where::Database || (step.where == Where::Node && m_node.isDatabase);
     // Clouds and operators give no shell on their database servers.
     const bool isFromAfar = step.command.text && isOnDatabase && !offersShell(word(u"manager"));
-    if (isOnDatabase && !isFromAfar && fitToBundledDatabase(step, command, *m_phrases.file(), m_node))
+    if (isOnDatabase && !isFromAfar && !database && fitToBundledDatabase(step, command, file, m_node))
         result.text =
             m_phrases.say({QT_TRANSLATE_NOOP("Wording", "{step} The command assumes the bundled PostgreSQL.")},
                           {{"step", result.text}});
@@ -424,6 +432,8 @@ Step AdviceContext::step(const StepText &shared) const
         result.host = m_node.isDatabase ? m_node.name : u"database"_s;
         break;
     }
+    if (database && step.where != Where::Here && database->ssh == file.settings(file.composeNode()).ssh)
+        result.host = file.targetName(file.composeNode());
     // Steps that suit any server cite Mattermost's pages, which do not help the users of another product.
     const QLatin1StringView page(step.source.page);
     if (!page.isEmpty() && (page.startsWith(profile().displayName) || !page.startsWith("Mattermost"_L1)))

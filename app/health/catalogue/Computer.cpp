@@ -97,8 +97,14 @@ public:
          "timeout 3 bash -c '</dev/tcp/$0/$1' {publicHost} {publicPort}; echo $?"},
     };
 
+    static constexpr StepText container[] = {
+        {QT_TR_NOOP("Check the ssh login and the database's service in Setup. The user needs the group docker, or sudo "
+                    "without a password.")},
+    };
     static Steps pathAdvice(const AdviceContext &s)
     {
+        if (s.node().isReadInContainer())
+            return container;
         if (s.has(u"throughProxy"))
             return Steps(offline).first(1);
         const QString reason = s.word(u"reason");

@@ -361,6 +361,10 @@ public:
         {QT_TR_NOOP("Check database.login, database.name and database.tls in the cluster file, and that pg_hba.conf "
                     "admits this computer.")},
     };
+    static constexpr StepText refusedInContainer[] = {
+        {QT_TR_NOOP("Check database.name and the server's service in the cluster file. In that container, psql must be "
+                    "able to log in as POSTGRES_USER without a password.")},
+    };
     static constexpr StepText grant[] = {
         {QT_TR_NOOP("On the primary, let the role read the statistics."),
          {"echo 'GRANT pg_monitor TO :\"role\"' | {asAdmin}psql{atPort} -v role={user}", Does::Query},
@@ -372,7 +376,7 @@ public:
     static Steps unreachableAdvice(const AdviceContext &s)
     {
         if (s.has(u"onlyFromHere"))
-            return fromHere;
+            return s.node().isReadInContainer() ? Steps(down).first(1) : fromHere;
         if (!s.has(u"manager"))
             return s.has(u"primary") ? Steps(replaced) : down;
         if (s.has(u"primary"))
@@ -410,7 +414,12 @@ public:
     }
 
     static Steps slotAdvice(const AdviceContext &s) { return s.has(u"active") ? Steps(stalledSlot) : unusedSlot; }
-    static Steps accessAdvice(const AdviceContext &s) { return s.has(u"detail") ? Steps(refused) : grant; }
+    static Steps accessAdvice(const AdviceContext &s)
+    {
+        if (!s.has(u"detail"))
+            return grant;
+        return s.node().isReadInContainer() ? refusedInContainer : refused;
+    }
 
     static constexpr Entry entries[] = {
         {.code = Code::DatabaseUnreachable,
