@@ -54,7 +54,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Whether the built-in cluster is open in its own process, which outlives a crash of this one.
-const QString RehearsalKey = u"session/rehearsal"_s;
+const QString RehearsalKey = u"session/rehearsal"_s; ///< its product; `true` up to 0.5
+const QString ComposeDemo = u"mattermost-compose"_s;
 
 void sayNoDisplay(const char *what)
 {
@@ -192,12 +193,15 @@ void Application::Private::openDemo(const QString &product, const QString &relea
     if (hasDemo() || rehearsal)
         return;
     demoProduct = product;
-    demoRelease = release.isEmpty() ? DemoCluster::supportedRelease() : release;
+    const bool isCompose = product == ComposeDemo; // it is there to rehearse the way to version 11
+    demoRelease = !release.isEmpty() ? release
+                  : isCompose        ? DemoCluster::releases().first()
+                                     : DemoCluster::supportedRelease();
     demo = std::make_unique<DemoCluster>(
         DemoCluster::Options{.product = product, .version = demoRelease, .isRealistic = true});
-    // Only the usual product gets a process of its own, which outlasts a crash of this program.
-    if (product == "mattermost"_L1)
-        joinRehearsal(release, true);
+    // Only those for rehearsals get a process of their own, which outlasts a crash of this program.
+    if (product == "mattermost"_L1 || isCompose)
+        joinRehearsal(isCompose ? demoRelease : release, true);
     else
         serveDemo();
 }
@@ -220,9 +224,9 @@ void Application::Private::serveDemo()
 /// `isStarted`: starts one if none runs.
 void Application::Private::joinRehearsal(const QString &release, bool isStarted)
 {
-    rehearsal = std::make_unique<WindowRehearsal>(clock, guide, release);
+    rehearsal = std::make_unique<WindowRehearsal>(clock, guide, demoProduct, release);
     QObject::connect(rehearsal.get(), &WindowRehearsal::ready, &context, [this](const QByteArray &file) {
-        settings.setValue(RehearsalKey, true);
+        settings.setValue(RehearsalKey, demoProduct);
         watchDemo(file, QT_TRANSLATE_NOOP("Application",
                                           "This is a demonstration with a made-up past. Break something in the "
                                           "Faults menu, or rehearse an upgrade in the Guide."));
@@ -383,8 +387,8 @@ void Application::Private::restoreSession()
         openDemo(u"mattermost"_s);
     } else if (settings.value(RehearsalKey).toBool()) {
         // After a crash the built-in cluster may still be running, with a procedure to continue.
-        demoProduct = u"mattermost"_s;
-        demo = std::make_unique<DemoCluster>(DemoCluster::Options{});
+        demoProduct = settings.value(RehearsalKey).toString() == ComposeDemo ? ComposeDemo : u"mattermost"_s;
+        demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = demoProduct});
         joinRehearsal({}, false);
     }
 }
@@ -402,14 +406,11 @@ void Application::Private::changeDemo(const QString &product, const QString &rel
 ExtraAction Application::Private::productMenu()
 {
     ExtraAction menu;
-    const auto nameOf = [](const QString &product) {
-        return product == u"mixed" ? QCoreApplication::translate("Application", "All Products in One")
-               : product == u"gitlab-roles"
-                   ? QCoreApplication::translate("Application", "GitLab with Gitaly and Sidekiq")
-               : product == u"mattermost-free"
-                   ? QCoreApplication::translate("Application", "One Free Mattermost Server")
-                   : words::product(product);
-    };
+    const QMap<QString, QString> names{
+        {u"mixed"_s, QCoreApplication::translate("Application", "All Products in One")},
+        {u"gitlab-roles"_s, QCoreApplication::translate("Application", "GitLab with Gitaly and Sidekiq")},
+        {u"mattermost-free"_s, QCoreApplication::translate("Application", "One Free Mattermost Server")},
+        {ComposeDemo, QCoreApplication::translate("Application", "Mattermost 10 in Docker Compose")}};
     menu.title = QCoreApplication::translate("Application", "Restart As");
     menu.toolTip =
         QCoreApplication::translate("Application", "Restarts the built-in cluster as another product or version");
@@ -418,7 +419,7 @@ ExtraAction Application::Private::productMenu()
     for (const QString &product : DemoCluster::products()) {
         for (const QString &release : product == u"mattermost" ? releases : QStringList{QString()}) {
             ExtraAction action;
-            action.title = QString(nameOf(product) + u' ' + release).trimmed();
+            action.title = QString(names.value(product, words::product(product)) + u' ' + release).trimmed();
             // After the menu has closed: it belongs to the cluster that goes.
             action.triggered = [this, product, release] {
                 QMetaObject::invokeMethod(

@@ -85,8 +85,8 @@ Result<CommandMaker> DemoCommand::readArguments(CommandArguments &arguments)
         if (!isNumber || nodes < 1 || nodes > DemoCluster::MaxNodes)
             return usageError(u"--nodes takes a number from 1 to "_s + QString::number(DemoCluster::MaxNodes));
     }
-    if (wish.nodes > 1 && arguments.invocation().product == u"mattermost-free")
-        return usageError(u"mattermost-free is one server; for more nodes, use --product mattermost"_s);
+    if (const QString &product = arguments.invocation().product; wish.nodes > 1 && product.startsWith(u"mattermost-"))
+        return usageError(product + u" is one server; for more nodes, use --product mattermost"_s);
     wish.canary = arguments.isSet(u"canary"_s);
     if (wish.canary && !DemoCluster::hasMattermost(arguments.invocation().product))
         return usageError(u"--canary needs --product mattermost or mixed"_s);

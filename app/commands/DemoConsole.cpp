@@ -36,6 +36,7 @@ constexpr std::array Help{
     HelpRow{"stop|start NODE"_L1, "stop or start a node"_L1},
     HelpRow{"stop|start proxy"_L1, "stop or start the proxy"_L1},
     HelpRow{"upgrade NODE VERSION"_L1, "install a version on a stopped node"_L1},
+    HelpRow{"upgrade db1 MAJOR"_L1, "change the version of PostgreSQL"_L1},
     HelpRow{"set [NODE] KEY VALUE"_L1, "change a setting on one node or all; needs a reload"_L1},
     HelpRow{"change NODE KEY"_L1, "change a setting to any other value; needs a reload"_L1},
     HelpRow{"reload NODE"_L1, "reload a node's configuration"_L1},

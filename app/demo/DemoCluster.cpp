@@ -428,7 +428,8 @@ Result<void> DemoCluster::perform(NodeTask task, const QString &node)
 
 Result<void> DemoCluster::upgrade(const QString &node, const QString &version)
 {
-    Result<void> done = d->checkManaged(node);
+    const bool isDatabase = d->managed() && d->scenery->databaseNames().contains(node);
+    Result<void> done = isDatabase ? Result<void>() : d->checkManaged(node);
     if (done)
         done = d->managed()->upgrade(node, version);
     // This fault is the program that has just been replaced.

@@ -10,7 +10,9 @@ namespace rollcall::demo {
 
 using namespace Qt::StringLiterals;
 
-DemoDatabase::DemoDatabase(Stage &stage, SharedState &world) : m_stage(stage), m_world(world) {}
+DemoDatabase::DemoDatabase(Stage &stage, SharedState &world, bool isInCompose)
+    : m_stage(stage), m_world(world), m_isInCompose(isInCompose), m_version(isInCompose ? u"13.21"_s : u"16.4"_s)
+{}
 
 std::vector<FaultRow> DemoDatabase::faults()
 {
@@ -30,16 +32,16 @@ std::vector<FaultRow> DemoDatabase::faults()
     };
 }
 
-QStringList DemoDatabase::names()
+QStringList DemoDatabase::names() const
 {
-    return {u"db1"_s, u"db2"_s};
+    return m_isInCompose ? QStringList{u"db1"_s} : QStringList{u"db1"_s, u"db2"_s};
 }
 
 QString DemoDatabase::serverOf(const QString &fault)
 {
     const bool isOwn =
         std::ranges::any_of(faults(), [&fault](const FaultRow &row) { return fault == QLatin1StringView(row.name); });
-    return isOwn ? names().at(fault.contains("replica"_L1) ? 1 : 0) : QString();
+    return !isOwn ? QString() : fault.contains("replica"_L1) ? u"db2"_s : u"db1"_s;
 }
 
 Result<void> DemoDatabase::start()
@@ -55,10 +57,14 @@ Result<void> DemoDatabase::start()
 QByteArray DemoDatabase::filePart() const
 {
     QByteArrayList servers;
-    for (const PostgresPort *port : {&m_primary, &m_replica})
-        servers.append(oneLine({{"name", quoted(names().at(servers.size()))},
-                                {"host", "\"127.0.0.1\""},
-                                {"port", QByteArray::number(port->port())}}));
+    for (const QString &name : names()) {
+        JsonMembers server{{"name", quoted(name)},
+                           {"host", "\"127.0.0.1\""},
+                           {"port", QByteArray::number((servers.isEmpty() ? m_primary : m_replica).port())}};
+        if (m_isInCompose)
+            server.emplace_back("service", "\"postgres\"");
+        servers.append(oneLine(server));
+    }
     return oneLine({{"login", loginOf("rollcall", m_stage.pathOf(u"database-password"_s))},
                     {"servers", '[' + servers.join(", ") + ']'}});
 }
@@ -83,6 +89,18 @@ void DemoDatabase::set(const QString &fault, bool isOn)
         }
     }
     updatePorts();
+}
+
+Result<void> DemoDatabase::upgrade(const QString &major)
+{
+    for (const QString &version : {u"13.21"_s, u"14.18"_s, u"15.13"_s, u"16.4"_s, u"17.5"_s, u"18.1"_s}) {
+        if (version.section(u'.', 0, 0) != major)
+            continue;
+        m_version = version;
+        m_upgradedAt = m_stage.clock.utc();
+        return {};
+    }
+    return Error{u"demo.unknown_release"_s, u"the database takes a major version from 13 to 18"_s};
 }
 
 void DemoDatabase::updatePorts()
@@ -113,10 +131,11 @@ QJsonObject DemoDatabase::status(bool isReplica) const
     const int most = 300 * int(m_world.nodes.size()) + 124;
     const auto running = std::ranges::count_if(m_world.nodes, [](const auto &node) { return node->isUp(); });
     return {
-        {u"version"_s, u"16.4"_s},
+        {u"version"_s, m_version},
         {u"monitor"_s, true},
         {u"system"_s, u"7420001"_s},
-        {u"started"_s, m_world.beganUtc.addDays(isReplica ? -20 : -21).toSecsSinceEpoch()},
+        {u"started"_s,
+         (m_upgradedAt.isValid() ? m_upgradedAt : m_world.beganUtc.addDays(isReplica ? -20 : -21)).toSecsSinceEpoch()},
         {u"now"_s, m_stage.clock.utc().toSecsSinceEpoch()},
         {u"replica"_s, isReplica},
         {u"position"_s, positionOf(isReplica)},
@@ -166,7 +185,7 @@ QJsonObject DemoDatabase::primaryStatus() const
     json[u"timeline"] = u"00000001"_s;
     json[u"rows"] = QJsonObject{{u"posts"_s, 1'240'000}, {u"threadmemberships"_s, 310'000}};
     json[u"readable"] = QJsonArray{u"db_lock"_s, u"db_migrations"_s, u"clusterdiscovery"_s};
-    if (!has(u"database-replica-down"_s))
+    if (!m_isInCompose && !has(u"database-replica-down"_s))
         json[u"senders"] = QJsonArray{QJsonObject{
             {u"address"_s, u"127.0.0.1"_s}, {u"user"_s, u"replicator"_s}, {u"position"_s, positionOf(true)}}};
     addLocks(json);

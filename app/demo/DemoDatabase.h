@@ -12,10 +12,11 @@ namespace rollcall::demo {
 class DemoDatabase
 {
 public:
-    DemoDatabase(Stage &stage, SharedState &world);
+    /// `isInCompose`: only `db1`, on PostgreSQL 13, as a service of Docker Compose.
+    DemoDatabase(Stage &stage, SharedState &world, bool isInCompose);
 
     static std::vector<FaultRow> faults();
-    static QStringList names();
+    QStringList names() const;
     /// The server that can have this fault; empty if it is none of the database's.
     static QString serverOf(const QString &fault);
 
@@ -24,6 +25,8 @@ public:
     QByteArray filePart() const;
     bool has(const QString &fault) const { return m_faults.contains(fault); }
     void set(const QString &fault, bool isOn);
+    /// Replaces the servers by those of another major version, such as `17`.
+    Result<void> upgrade(const QString &major);
 
 private:
     double secondsSince(TimePoint then) const;
@@ -35,6 +38,9 @@ private:
 
     Stage &m_stage;
     SharedState &m_world;
+    bool m_isInCompose;
+    QString m_version;
+    QDateTime m_upgradedAt; ///< invalid: never
     QByteArray m_password = Stage::newSecret();
     PostgresPort m_primary{m_password, [this] { return primaryStatus(); }};
     PostgresPort m_replica{m_password, [this] { return status(true); }};

@@ -7,7 +7,9 @@ namespace rollcall::demo {
 // Each product's file ends in its function; it has no header. A new product is one name more, here.
 #define ROLLCALL_DEMO_PRODUCTS(ONE)                                                                                    \
     ONE(mattermost)                                                                                                    \
-    ONE(gitlab) ONE(portus) ONE(wso2Apim) ONE(wso2Mi) ONE(generic) ONE(mattermostFree) ONE(gitlabRoles) ONE(mixed)
+    ONE(gitlab)                                                                                                        \
+    ONE(portus)                                                                                                        \
+    ONE(wso2Apim) ONE(wso2Mi) ONE(generic) ONE(mattermostFree) ONE(mattermostCompose) ONE(gitlabRoles) ONE(mixed)
 
 #define ROLLCALL_DECLARE(NAME) DemoProduct NAME##Product();
 ROLLCALL_DEMO_PRODUCTS(ROLLCALL_DECLARE)

@@ -39,6 +39,7 @@ public:
     /// What is so already is no error. `demo.node_down`: nothing is there to be reloaded.
     virtual Result<void> perform(NodeTask task, const QString &node) = 0;
     /// Replaces the program. `demo.node_running`: only that of a stopped node; `demo.unknown_release`.
+    /// A database server takes a major version of PostgreSQL, at any time.
     virtual Result<void> upgrade(const QString &node, const QString &version) = 0;
     /// Changes the configuration files of these nodes; a null value stands for any other than the usual one.
     /// `demo.unknown_setting`, `demo.bad_value`.

@@ -143,7 +143,7 @@ std::optional<Trouble> troubleNamed(const QString &name)
 class MattermostScenery final : public ProductCluster, private ManagedNodes
 {
 public:
-    MattermostScenery(Stage &stage, int nodes, bool isFree = false)
+    MattermostScenery(Stage &stage, int nodes, bool isFree = false, bool isInCompose = false)
         : m_stage(stage),
           m_world{.clock = stage.clock,
                   .random = stage.random,
@@ -158,7 +158,8 @@ public:
                   .logBytes = stage.logBytes,
                   .isFree = isFree,
                   .isRealistic = stage.isRealistic && !isFree},
-          m_proxy(stage.clock)
+          m_proxy(stage.clock),
+          m_isInCompose(isInCompose)
     {
         std::vector<Backend *> backends;
         for (int i = 0; i < nodes; ++i) {
@@ -203,9 +204,18 @@ public:
         part.publicUrl = m_world.publicUrl;
 
         part.shared = {{"token", fileReference(m_stage.pathOf(TokenFile))}};
-        if (m_users)
-            part.shared.emplace_back("proxy", oneLine({{"accessLog", fileReference(m_users->logPath())}}));
-        else
+        JsonMembers proxy;
+        if (m_isInCompose) {
+            part.shared.emplace_back("install", R"({ "kind": "docker", "service": "mattermost", "composeFiles": [)"
+                                                R"("/opt/mattermost-docker/docker-compose.yml", )"
+                                                R"("/opt/mattermost-docker/docker-compose.nginx.yml"] })");
+            proxy.emplace_back("containerName", "\"nginx_mattermost\"");
+        }
+        if (m_users) {
+            proxy.emplace_back("accessLog", fileReference(m_users->logPath()));
+            part.shared.emplace_back("proxy", oneLine(proxy));
+        }
+        if (!m_users || m_isInCompose)
             part.database = m_database.filePart();
         if (!m_world.gossip)
             part.shared.emplace_back("gossip", "false");
@@ -228,7 +238,7 @@ public:
         return names;
     }
 
-    QStringList databaseNames() const override { return DemoDatabase::names(); }
+    QStringList databaseNames() const override { return m_database.names(); }
 
     bool canHave(const QString &fault, const QString &name) const override
     {
@@ -312,6 +322,8 @@ private:
 
     Result<void> upgrade(const QString &name, const QString &version) override
     {
+        if (!find(name))
+            return m_database.upgrade(version);
         DemoNode &node = *find(name);
         const std::optional<Release> release = Release::find(version.toLatin1());
         if (!release || release->isRecorded() != m_world.release.isRecorded())
@@ -409,7 +421,8 @@ private:
     Stage &m_stage;
     SharedState m_world;
     DemoProxy m_proxy;
-    DemoDatabase m_database{m_stage, m_world};
+    bool m_isInCompose;
+    DemoDatabase m_database{m_stage, m_world, m_isInCompose};
     std::unique_ptr<QuietUsers> m_users; ///< only on the free server
 };
 
@@ -450,6 +463,23 @@ DemoProduct mattermostFreeProduct()
         .make = [](Stage &stage, int) -> std::unique_ptr<ProductCluster> {
             return std::make_unique<MattermostScenery>(stage, 1, true);
         }};
+}
+
+DemoProduct mattermostComposeProduct()
+{
+    return {.name = "mattermost-compose",
+            .usualNodes = 1,
+            .faults =
+                [] {
+                    std::vector<FaultRow> rows = mattermostFreeProduct().faults();
+                    std::ranges::copy_if(DemoDatabase::faults(), std::back_inserter(rows), [](const FaultRow &row) {
+                        return QLatin1StringView(row.name) == "database-locked"_L1;
+                    });
+                    return rows;
+                },
+            .make = [](Stage &stage, int) -> std::unique_ptr<ProductCluster> {
+                return std::make_unique<MattermostScenery>(stage, 1, true, true);
+            }};
 }
 
 } // namespace rollcall::demo

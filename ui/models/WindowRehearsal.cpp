@@ -11,9 +11,8 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-WindowRehearsal::WindowRehearsal(Clock &clock, GuideSessions &guide, const QString &release)
-    : RehearsalClient(clock, {.arguments = {u"--realistic"_s}, .release = release, .product = u"mattermost"_s}),
-      m_guide(guide)
+WindowRehearsal::WindowRehearsal(Clock &clock, GuideSessions &guide, const QString &product, const QString &release)
+    : RehearsalClient(clock, {.arguments = {u"--realistic"_s}, .release = release, .product = product}), m_guide(guide)
 {
     connect(this, &RehearsalClient::opened, this, &WindowRehearsal::examine);
     connect(&guide, &GuideSessions::rehearsalSetAside, this, [this] {

@@ -15,8 +15,8 @@ class WindowRehearsal final : public RehearsalClient
     Q_OBJECT
 
 public:
-    /// `release`: see Options.
-    WindowRehearsal(Clock &clock, GuideSessions &guide, const QString &release);
+    /// `product` and `release`: see Options.
+    WindowRehearsal(Clock &clock, GuideSessions &guide, const QString &product, const QString &release);
 
 Q_SIGNALS:
     /// Follows opened(), once it is settled which cluster to watch. Empty if its file cannot be read.

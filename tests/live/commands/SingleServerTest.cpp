@@ -23,6 +23,38 @@ TEST(SingleServer, IsHealthyAndFailsNoCheckForBeingAlone)
     EXPECT_THAT(audit.out.toStdString(), testing::HasSubstr("as a single server: 0 failed"));
 }
 
+TEST(SingleServer, InComposeItRunsOnPostgres13UntilThatIsUpgraded)
+{
+    VirtualDemo demo({}, {.product = u"mattermost-compose"_s});
+    const auto databaseVersion = [&demo] {
+        VirtualCommand check(demo, {u"check"_s, u"--json"_s});
+        EXPECT_EQ(check.status(), 0) << check.out.toStdString();
+        const QJsonArray servers = check.json().value(u"databases").toArray();
+        EXPECT_EQ(servers.size(), 1);
+        return servers[0][u"version"].toString();
+    };
+    EXPECT_EQ(databaseVersion(), u"13.21"_s);
+    ASSERT_TRUE(demo.cluster.upgrade(u"db1"_s, u"17"_s).ok());
+    EXPECT_EQ(databaseVersion(), u"17.5"_s);
+    EXPECT_FALSE(demo.cluster.upgrade(u"db1"_s, u"11.7.9"_s).ok());
+    ASSERT_TRUE(demo.cluster.upgrade(u"db1"_s, u"13"_s).ok());
+    EXPECT_EQ(databaseVersion(), u"13.21"_s);
+}
+
+TEST(SingleServer, InComposeNoAdviceIsForTheHost)
+{
+    for (const QString &fault :
+         {u"database-locked"_s, u"database-primary-down"_s, u"database-full"_s, u"proxy-502"_s}) {
+        VirtualDemo demo(fault, {.product = u"mattermost-compose"_s});
+        VirtualCommand check(demo, {u"check"_s, u"--json"_s});
+        EXPECT_NE(check.status(), 0);
+        EXPECT_THAT(check.out.toStdString(),
+                    testing::AllOf(testing::ContainsRegex("exec (-T postgres|nginx_mattermost) "),
+                                   testing::Not(testing::ContainsRegex(
+                                       "sudo -u postgres|sudo nginx|systemctl|/var/log/postgresql|psql -p"))));
+    }
+}
+
 TEST(SingleServer, AClusterOfOneIsStillJudgedForHighAvailability)
 {
     VirtualDemo demo(u"licence-missing"_s, {.nodes = 1});

@@ -148,11 +148,12 @@ TEST_F(EveryProduct, IsListed)
 {
     EXPECT_EQ(DemoCluster::products(),
               (QStringList{u"mattermost"_s, u"gitlab"_s, u"portus"_s, u"wso2-apim"_s, u"wso2-mi"_s, u"generic"_s,
-                           u"mattermost-free"_s, u"gitlab-roles"_s, u"mixed"_s}));
+                           u"mattermost-free"_s, u"mattermost-compose"_s, u"gitlab-roles"_s, u"mixed"_s}));
     EXPECT_TRUE(DemoCluster::faultsOf(u"nope"_s).isEmpty());
     DemoCluster unknown(DemoCluster::Options{.product = u"nope"_s});
-    EXPECT_EQ(unknown.start().error().message, u"no product of this name; there are mattermost, gitlab, portus, "
-                                               "wso2-apim, wso2-mi, generic, mattermost-free, gitlab-roles, mixed"_s);
+    EXPECT_EQ(unknown.start().error().message,
+              u"no product of this name; there are mattermost, gitlab, portus, "
+              "wso2-apim, wso2-mi, generic, mattermost-free, mattermost-compose, gitlab-roles, mixed"_s);
     EXPECT_TRUE(unknown.clusterFile().isEmpty());
     EXPECT_FALSE(unknown.inject(u"node-crash"_s).ok());
     EXPECT_TRUE(unknown.mend().ok());
