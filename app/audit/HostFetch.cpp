@@ -14,12 +14,15 @@ using namespace Qt::StringLiterals;
 HostFetch::HostFetch(HostAccess &access, const ClusterState &state, HostAnswers &answers, QObject *parent)
     : QObject(parent), m_answers(answers)
 {
+    std::vector<HostMachine> machines;
     for (const TargetStatePtr &target : state.targets) {
-        const HostMachine machine =
-            target->settings.isProxy ? proxyMachineOf(*state.file) : machineOf(*target, state.file->jumpHost);
-        if (machine.login.isEmpty() || target->settings.isDatabase || target->settings.isWorkload ||
-            (machine.isProxy ? m_answers.proxy() || proxyKindOf(state) != u"nginx"
-                             : m_answers.host(machine.node) != nullptr))
+        if (target->settings.isNode())
+            machines.push_back(machineOf(*target, state.file->jumpHost));
+    }
+    machines.push_back(proxyMachineOf(*state.file));
+    for (const HostMachine &machine : machines) {
+        if (machine.login.isEmpty() || (machine.isProxy ? m_answers.proxy() || proxyKindOf(state) != u"nginx"
+                                                        : m_answers.host(machine.node) != nullptr))
             continue;
         QStringList names;
         for (const HostCommand &command : hostCommands(machine)) {
@@ -56,10 +59,11 @@ void HostFetch::start()
 
 void HostFetch::take(Host &host)
 {
-    const QString node = plainText(host.collection->machine().node, 64);
+    const HostMachine &machine = host.collection->machine();
+    const QString node = plainText(machine.node, 64);
     if (host.hasAnswered)
-        m_answers.add(host.collection->machine().node, QString::fromUtf8(host.output));
-    else
+        m_answers.add(machine.node, QString::fromUtf8(host.output));
+    else if (!machine.isBorrowed || !machine.container.isEmpty()) // otherwise nobody said that the proxy is there
         m_failures[host.reason].append(node);
     for (const QString &command : std::as_const(host.refused))
         m_problems.append(u"%1: sudo wants a password there; to run by hand: %2"_s.arg(node, command));

@@ -5,6 +5,7 @@
 #include "base/ShellQuoting.h"
 #include "base/Url.h"
 #include "cluster/BuiltInData.h"
+#include "cluster/ContainerCommands.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
@@ -71,6 +72,8 @@ private:
                 return m_machine.install.service;
             if (name == u"path")
                 return m_machine.install.path;
+            if (name == u"containerName" && !m_machine.container.isEmpty())
+                return m_machine.container;
             if (name == u"composeFolder")
                 return m_machine.install.composeFiles.value(0).section(u'/', 0, -2);
             return name == u"data" && !data.isEmpty() ? data : QString();
@@ -196,14 +199,49 @@ void addInstallation(CommandList &list, const HostMachine &machine, const Operat
     }
 }
 
+void addNginx(CommandList &list, const HostMachine &machine)
+{
+    const auto add = [&list](const QString &name, const QString &text) -> HostCommand & {
+        HostCommand &command = list.add(name, u"the configuration of nginx"_s, text + nginxSecretFilter());
+        command.isForAudit = true;
+        return command;
+    };
+    const QString inside =
+        uR"(c=$({sudo}docker exec %1 sh -c 'nginx -v 2>&1 && nginx -qT') && printf '%s\n' "$c" | )"_s;
+    if (!machine.container.isEmpty()) {
+        add(u"nginx"_s, inside.arg("{containerName}"_L1));
+        return;
+    }
+    add(u"nginx"_s, uR"(c=$({sudo}nginx -T 2>/dev/null) && nginx -v 2>&1 && printf '%s\n' "$c" | )"_s).isAddition =
+        machine.isBorrowed;
+    HostCommand &found =
+        add(u"nginx-container"_s,
+            uR"(! command -v nginx >/dev/null || { echo nginx is on the host >&2; exit 1; }; )"
+            uR"(l=$({sudo}docker ps --format '{{.Names}} {{.Image}}') || exit; )"
+            uR"(n=$(echo "$l" | grep -E '^\S+ (\S*/)?nginx(-proxy|-unprivileged)?([:@]|$)' | cut -d ' ' -f 1); )"
+            uR"-([ "$(echo $n | wc -w)" = 1 ] || { echo no single container of nginx >&2; exit 1; }; )-"_s +
+                inside.arg("$n"_L1));
+    found.isAddition = found.isOptional = true;
+}
+
 std::vector<HostCommand> proxyInspection(const HostMachine &machine)
 {
     CommandList list(machine);
-    for (Operations::Collected each : Operations::ofProxy(machine.install.service).collected)
+    const bool isContainer = !machine.container.isEmpty();
+    if (machine.isBorrowed && !isContainer)
+        return {};
+    for (Operations::Collected each : Operations::ofProxy(machine.install.service).collected) {
+        if (isContainer) {
+            // Only regular files: the official image links the usual log to its output, where reading would block.
+            each.run.replace("tail -c 32768 $f"_L1, "find $f -type f -exec tail -c 32768 {} +"_L1)
+                .replace("&& date"_L1, "&& {sudo}date"_L1)
+                .replace("{sudo}"_L1, "{sudo}docker exec {containerName} "_L1);
+        }
         list.add(InspectionPrefix + each.name, each.purpose,
                  each.run.replace("{withoutSecrets}"_L1, nginxSecretFilter()))
             .shown.prepend(u"[automatic] "_s);
-    if (machine.ports.empty())
+    }
+    if (machine.ports.empty() || isContainer) // a container has its own way to the nodes
         return list.take();
     QString way =
         uR"-(echo "Processes=$(grep -lsx {service} /proc/[0-9]*/comm | wc -l)"; l=$(ss -Hltn "sport = :%1") && )-"
@@ -241,11 +279,8 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
     const bool hasService = !profileOf(machine.product).isAnyServer || machine.install.service != machine.product;
     CommandList list(machine);
     if (machine.isProxy) {
-        if (machine.install.service != u"nginx")
-            return {};
-        list.addForAudit(u"nginx"_s, u"the configuration of nginx"_s,
-                         uR"(c=$({sudo}nginx -T 2>/dev/null) && nginx -v 2>&1 && printf '%s\n' "$c" | )"_s +
-                             nginxSecretFilter());
+        if (machine.install.service == u"nginx")
+            addNginx(list, machine);
         return list.take();
     }
     const Operations &service = Operations::ofService(machine.install);
@@ -359,6 +394,37 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
     return commands;
 }
 
+std::vector<HostMachine> databaseMachines(const ClusterFile &file)
+{
+    std::vector<HostMachine> machines;
+    for (TargetId id = file.databaseId(0); file.isDatabase(id); ++id.value) {
+        if (const TargetSettings server = file.settings(id); server.isReadInContainer() && !server.ssh.isEmpty())
+            machines.push_back(machineOf(server, file.jumpHost));
+    }
+    return machines;
+}
+
+HostCommand databaseCommand(const HostMachine &machine, const QString &database, const QString &statements)
+{
+    CommandList list(machine);
+    // Errors are printed inside the container, so that those of ssh, sudo and Docker cannot be taken for the server's.
+    HostCommand command = list.add(
+        u"database-status"_s, u"the status of the database"_s,
+        uR"(c=$({sudo}{compose} ps -aq {service}) && c=$(echo "$c" | xargs -I@ {sudo}docker ps -a -f id=@ )"
+        uR"(-f label=com.docker.compose.oneoff=False --format '{{.State}} {{.ID}}') && )"
+        uR"(set -- $(echo "$c" | sort -r) && echo "Container=$1" && if [ "$1" = running ]; then printf %s "$statements" | {sudo}docker exec -i "$2" )"
+        uR"(sh -c 'LC_ALL=C PGAPPNAME=rollcall PGCLIENTENCODING=UTF8 PGCONNECT_TIMEOUT=3 psql -XAtqw )"
+        uR"(-U "${POSTGRES_USER:-postgres}" -d "$0" -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -c "BEGIN READ ONLY" )"
+        uR"(-f - -c COMMIT 2>&1; echo "Status=$?"' )"_s +
+            shellWord(database) + u"; fi"_s);
+    const QString given = u"statements="_s + shellLine({statements}) + u"; "_s;
+    command.shell.prepend(given);
+    command.asRoot.prepend(given);
+    command.shown.prepend(u"[automatic] statements={status queries}; "_s);
+    command.timeout = 15s;
+    return command;
+}
+
 std::vector<HostCommand> formerCommands(const HostMachine &machine)
 {
     CommandList list(machine);
@@ -392,12 +458,22 @@ HostMachine proxyMachineOf(const ClusterFile &file)
     install.path = file.proxy.values.value(u"socket"_s, proxy.values.value(u"socket"_s));
     // For socat, these signs begin options or a second address.
     const bool isPlain = !install.path.contains(u',') && !install.path.contains(u'!');
+    const QString container = proxyContainerOf(file);
+    const TargetSettings only = file.nodes.size() == 1 ? file.settings(TargetId{0}) : TargetSettings();
+    const bool isBeside = only.install.kind == InstallSettings::Kind::Docker && proxy.name == u"nginx" &&
+                          profileOf(file.product).hasSettingsAudit;
+    const bool isBorrowed = file.ssh.proxy.isEmpty() && (isBeside || !container.isEmpty());
+    const bool isReadable = isPlain && !proxy.collected.empty() && (file.hasProxy() || !container.isEmpty());
     HostMachine machine{.node = u"proxy"_s,
-                        .login = isPlain && !proxy.collected.empty() ? file.ssh.proxy : QString(),
+                        .login = !isReadable  ? QString()
+                                 : isBorrowed ? only.ssh
+                                              : file.ssh.proxy,
                         .jumpHost = file.jumpHost,
                         .install = install,
                         .ports = {httpPortOf(file.publicUrl)},
-                        .isProxy = true};
+                        .isProxy = true,
+                        .container = container,
+                        .isBorrowed = isBorrowed};
     constexpr std::size_t MostUpstreams = 16;
     for (int i = 0; !machine.login.isEmpty() && i < std::ssize(file.nodes); ++i) {
         if (const TargetSettings node = file.settings(TargetId{i});

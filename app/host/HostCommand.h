@@ -24,11 +24,14 @@ struct HostMachine
     QString address = {};         ///< at which this computer asks the server
     /// Of a proxy: the host and port of each node.
     std::vector<std::pair<QString, int>> upstreams = {};
+    QString container = {};  ///< of a proxy, if the cluster file names it
+    bool isBorrowed = false; ///< a proxy's login is that of the only node
 };
 
 /// The machine of a target as the cluster file describes it.
 HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost);
-/// The machine of `ssh.proxy`. Its service is the kind of proxy, its path the socket. No login: nothing to read.
+/// The machine of `ssh.proxy`, else that of a single node beside containers. Its service is the kind of proxy, its path
+/// the socket. No login: nothing to read.
 HostMachine proxyMachineOf(const ClusterFile &file);
 /// A `sed` command that takes secrets out of an nginx configuration.
 QString nginxSecretFilter();
@@ -71,6 +74,12 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine);
 inline constexpr QLatin1StringView WayCommand{"way"};
 /// The beginning of their names.
 inline constexpr QLatin1StringView InspectionPrefix{"inspect-"};
+
+/// The machines of the database servers that are read in their containers. Those without a login are left out.
+std::vector<HostMachine> databaseMachines(const ClusterFile &file);
+/// Runs `statements` with psql in such a container. It prints `Container=STATE` first, with no state if there is no
+/// container. In a running one, psql's output and errors follow, and then `Status=NUMBER`.
+HostCommand databaseCommand(const HostMachine &machine, const QString &database, const QString &statements = {});
 
 /// As an earlier release had them. Each runs in place of its namesake for as long as only it is agreed.
 std::vector<HostCommand> formerCommands(const HostMachine &machine);

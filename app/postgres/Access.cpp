@@ -61,11 +61,11 @@ Secret connectionString(const Access &access, const QString &host, int port, con
     return Secret(std::move(text));
 }
 
-QString roleCommand(const QString &user, const QString &database, const QStringList &tables)
+QString roleCommand(const QString &user, const QString &database, const QStringList &tables, const QString &asAdmin)
 {
     const QString role = u'"' + QString(user).replace(u'"', u"\"\""_s) + u'"';
-    QStringList lines{u"sudo -u postgres createuser --pwprompt %1;"_s.arg(shellWord(user)),
-                      u"sudo -u postgres psql %1"_s.arg(shellWord(database)),
+    QStringList lines{asAdmin + u"createuser --pwprompt %1;"_s.arg(shellWord(user)),
+                      asAdmin + u"psql %1"_s.arg(shellWord(database)),
                       u"  -c "_s + shellWord(u"GRANT pg_monitor TO "_s + role)};
     if (!tables.isEmpty())
         lines << u"  -c "_s + shellWord(u"GRANT SELECT ON %1 TO %2"_s.arg(tables.join(u", "_s), role));

@@ -24,7 +24,7 @@ struct Access
 Secret connectionString(const Access &access, const QString &host, int port, const QString &keyFile);
 
 /// A shell command that asks for a password, creates the monitoring role and lets it read `tables`. An existing role
-/// gets the rights and keeps its password, because it may be the product's own.
-QString roleCommand(const QString &user, const QString &database, const QStringList &tables);
+/// gets the rights and keeps its password, because it may be the product's own. `asAdmin` stands before each tool.
+QString roleCommand(const QString &user, const QString &database, const QStringList &tables, const QString &asAdmin);
 
 } // namespace rollcall::postgres

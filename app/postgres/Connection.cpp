@@ -27,6 +27,14 @@ Connection::Reply refusalIn(const QString &message)
 
 } // namespace
 
+void Link::Reply::addRow(const QByteArray &row)
+{
+    const Result<QJsonValue> parsed = json::parse(row);
+    const QJsonObject object = parsed ? parsed.value().toObject() : QJsonObject();
+    for (auto it = object.begin(); it != object.end(); ++it)
+        values.insert(it.key(), *it);
+}
+
 Connection::Connection(const TcpRequest &to, const Access &access, Replied opened)
     : m_bridge(
           to, [this] { return PQsocket(m_connection); }, [this](NetFailure failure) { end({failure}); }),
@@ -114,10 +122,8 @@ void Connection::readResults()
             m_reply.error = QString::fromUtf8(PQresultErrorField(result.get(), PG_DIAG_MESSAGE_PRIMARY));
         } else if (PQresultStatus(result.get()) != PGRES_TUPLES_OK) {
             return end({NetFailure::Closed}); // libpq would repeat the result of a COPY for ever
-        } else if (const Result<QJsonValue> row = json::parse(PQgetvalue(result.get(), 0, 0))) {
-            const QJsonObject values = row.value().toObject();
-            for (auto it = values.begin(); it != values.end(); ++it)
-                m_reply.values.insert(it.key(), *it);
+        } else {
+            m_reply.addRow(PQgetvalue(result.get(), 0, 0));
         }
     }
     await(QSocketNotifier::Read);

@@ -67,13 +67,15 @@ public:
     }
 
 private:
-    using Reply = Connection::Reply;
+    using Reply = Link::Reply;
 
     /// A server that has answered in this round is not down.
     void giveUp()
     {
         if (m_connection && m_values.contains("monitor"_L1))
             finishStatus();
+        else if (m_session.m_opener && m_ending == NetFailure::Timeout)
+            finish({.failure = NetFailure::ProxyFailed, .error = u"no answer over ssh in time"_s});
         else
             finish({m_ending});
     }
@@ -81,19 +83,21 @@ private:
     void open()
     {
         m_session.m_indirectRounds = 0;
-        m_connection = std::make_shared<Connection>(m_request, m_session.m_access, [this](const Reply &reply) {
-            const bool hasPassword = m_session.m_access.password.has_value();
+        const auto opened = [this](const Reply &reply) {
+            const bool hasLogin = m_session.m_access.password || m_session.m_opener;
             const bool isAboutLogin =
                 reply.code.startsWith("28"_L1) || reply.code == "3D000"_L1 || reply.code == "08P01"_L1;
             // A full server can still be read over the connection that it has admitted.
-            const std::shared_ptr<Connection> former = std::exchange(m_former, nullptr);
+            const std::shared_ptr<Link> former = std::exchange(m_former, nullptr);
             if (former && reply.code == "53300"_L1)
                 m_connection = former;
-            if (hasPassword && m_connection->isReady())
+            if (hasLogin && m_connection->isReady())
                 askStatus(m_connection == former);
             else
-                finish(!hasPassword && isAboutLogin ? Reply() : reply);
-        });
+                finish(!hasLogin && isAboutLogin ? Reply() : reply);
+        };
+        m_connection = m_session.m_opener ? m_session.m_opener(opened)
+                                          : std::make_shared<Connection>(m_request, m_session.m_access, opened);
     }
 
     /// Leaves out what the server has refused lately, and notes that in the answer.
@@ -178,7 +182,9 @@ private:
     {
         m_deadline->stop();
         m_result.failure = reply.failure;
-        m_result.detail = reply.failure == NetFailure::ProxyFailed ? u"the jump host does not answer"_s : reply.error;
+        m_result.detail = reply.failure == NetFailure::ProxyFailed && reply.error.isEmpty()
+                              ? u"the jump host does not answer"_s
+                              : reply.error;
         m_result.total = std::chrono::duration_cast<std::chrono::microseconds>(m_clock.now() - m_result.sentAt);
         if (reply.failure == NetFailure::None) {
             const QJsonObject refusal{
@@ -200,12 +206,12 @@ private:
     Clock &m_clock;
     TcpRequest m_request;
     Finished m_finished;
-    std::shared_ptr<Connection> m_connection;
+    std::shared_ptr<Link> m_connection;
     std::unique_ptr<Timer> m_deadline;
     NetFailure m_ending = NetFailure::Timeout;
     TcpResult m_result;
-    std::shared_ptr<Connection> m_former; ///< until its replacement is open
-    QList<QList<StatusPart>> m_batches;   ///< still to be asked for, each in one transaction
+    std::shared_ptr<Link> m_former;     ///< until its replacement is open
+    QList<QList<StatusPart>> m_batches; ///< still to be asked for, each in one transaction
     bool m_areTablesAsked = false;
     QJsonObject m_values;
 };
@@ -218,6 +224,8 @@ std::unique_ptr<TcpConnect> StatusSession::exchange(Clock &clock, const TcpReque
 
 QString StatusSession::shellCommand(const TcpRequest &request) const
 {
+    if (m_opener)
+        return m_shellCommand;
     return filledCommand(u"pg_isready -h {host} -p %1"_s.arg(request.port),
                          [&request](QStringView) { return request.host; });
 }

@@ -4,12 +4,11 @@
 
 #include "net/TcpConnect.h"
 #include "postgres/Access.h"
+#include "postgres/Link.h"
 
 #include <QMap>
 
 namespace rollcall::postgres {
-
-class Connection;
 
 /// Reads a server's status over one kept connection. The answer has the objects of `status.sql` in one, with
 /// `unread.PART` for each that is missing; `{ "error", "code", "routine" }` if the server refused; or `{}` if it
@@ -18,6 +17,12 @@ class StatusSession final : public TcpSession
 {
 public:
     explicit StatusSession(Access access) : m_access(std::move(access)) {}
+    /// Opens a link for one round. It calls its argument once it is ready, or has failed.
+    using Opener = std::function<std::shared_ptr<Link>(Link::Replied)>;
+    /// Reads over ssh instead. Such a link logs in by itself, and its silence says nothing about the server.
+    StatusSession(Opener opener, QString shellCommand)
+        : m_opener(std::move(opener)), m_shellCommand(std::move(shellCommand))
+    {}
 
     const Access &access() const { return m_access; }
     std::unique_ptr<TcpConnect> exchange(Clock &clock, const TcpRequest &request,
@@ -33,7 +38,9 @@ private:
     };
 
     Access m_access;
-    std::shared_ptr<Connection> m_kept;
+    Opener m_opener;
+    QString m_shellCommand;
+    std::shared_ptr<Link> m_kept;
     QMap<QString, Refusal> m_refusals; ///< by part
     /// A name or a balancer may lead elsewhere by now, so such a connection is replaced after a few rounds.
     int m_indirectRounds = 0;

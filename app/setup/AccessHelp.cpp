@@ -49,11 +49,12 @@ QString AccessHelp::canaryCommands(const TargetSettings &node, const Canary &can
         });
 }
 
-QString AccessHelp::databaseRole(const QString &product, const QString &user, const QString &database)
+QString AccessHelp::databaseRole(const ClusterFile &file, const QString &user, const QString &database)
 {
-    const ProductProfile &profile = profileOf(product);
+    const ProductProfile &profile = profileOf(file.product);
     return postgres::roleCommand(user.isEmpty() ? u"rollcall"_s : user,
-                                 database.isEmpty() ? profile.database : database, profile.databaseTables);
+                                 database.isEmpty() ? profile.database : database, profile.databaseTables,
+                                 asDatabaseAdmin(databaseContainerOf(file), true));
 }
 
 QString AccessHelp::subjectOf(const QString &probe)

@@ -25,7 +25,7 @@ struct AccessHelp
     /// The commands that let the token's account post in that channel.
     static QString canaryCommands(const TargetSettings &node, const Canary &canary);
     /// The command that creates the read-only role. An empty user or database means the default.
-    static QString databaseRole(const QString &product, const QString &user, const QString &database);
+    static QString databaseRole(const ClusterFile &file, const QString &user, const QString &database);
     /// What a probe reads with a credential. Empty if its answer proves nothing about the credential.
     static QString subjectOf(const QString &probe);
 

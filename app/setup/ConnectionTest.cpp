@@ -3,6 +3,7 @@
 #include "setup/ConnectionTest.h"
 
 #include "base/PlainText.h"
+#include "cluster/ContainerCommands.h"
 #include "cluster/ProductProfile.h"
 #include "net/SystemProxy.h"
 #include "postgres/Access.h"
@@ -14,7 +15,9 @@
 #include "setup/RelatedServers.h"
 #include "trust/AgreementWording.h"
 #include "trust/Agreements.h"
+#include "trust/HostAgreement.h"
 #include "trust/SecretGate.h"
+#include "watch/ContainerDatabase.h"
 
 #include <QHostAddress>
 #include <QTimer>
@@ -43,6 +46,9 @@ struct ConnectionTest::Private
     TargetId target;
     TargetSettings settings;
     std::vector<DatabaseServer> databases;
+    QString asAdmin;
+    std::optional<SshAccess> hosts;
+    std::shared_ptr<TcpSession> inContainer; ///< null: the target is not read that way
     TestStep credential = TestStep::Token;
     QString proxy;
     bool lacksRoles = false;
@@ -62,6 +68,12 @@ ConnectionTest::ConnectionTest(const SetupMeans &means, const ClusterFile &file,
 {
     d->settings = file.settings(target);
     d->databases = file.database.servers;
+    d->asAdmin = asDatabaseAdmin(databaseContainerOf(file, d->settings), true);
+    if (d->settings.isReadInContainer()) {
+        d->hosts.emplace(means.clock, agreedCommands(d->agreements),
+                         SshAccess::Options{.program = means.sshProgram, .isAskedFor = true});
+        d->inContainer = containerStatusSession(*d->hosts, means.clock, file, target);
+    }
     if (d->settings.isDatabase || AccessHelp::of(d->settings.product).needsUser ||
         (d->settings.login && !d->settings.token))
         d->credential = TestStep::Password;
@@ -77,7 +89,7 @@ ConnectionTest::ConnectionTest(const SetupMeans &means, const ClusterFile &file,
     } else {
         alone.nodes.clear();
         if (d->settings.isDatabase)
-            alone.database.servers = {file.database.servers[target.index() - file.databaseId(0).index()]};
+            alone.database.servers = {{d->settings.name, d->settings.url.host(), d->settings.url.port()}};
         else
             alone.nodes.emplace_back(file.nodes[target.index()]).gossip = GossipSettings{.enabled = false};
         alone.publicUrl.clear();
@@ -129,6 +141,8 @@ void ConnectionTest::begin()
         d->settings.url.setScheme(u"tcp"_s);
         d->settings.url.setPort(first->tcp().port);
         d->proxy = first->tcp().proxy;
+        if (d->inContainer)
+            std::get<TcpRequest>(first->request).session = d->inContainer;
     }
     d->run = std::make_unique<ProbeRun>();
     d->run->begin(d->means, first, [this](ProbeResult &&result, bool) {
@@ -148,6 +162,15 @@ void ConnectionTest::begin()
 
 void ConnectionTest::reached(const HttpResult &result)
 {
+    if (d->inContainer) {
+        if (result.answered()) {
+            m_report.add(TestStep::Ssh, tr("Reached the container of %1").arg(d->settings.install.service));
+            reportDatabase(result.body);
+        } else {
+            m_report.fail(TestStep::Ssh, result.detail.isEmpty() ? tr("No answer") : plainText(result.detail, 400), {});
+        }
+        return finish();
+    }
     m_report = ConnectionReport::of(d->settings, d->proxy, result);
     d->lacksRoles = licenceIn(result).lacksRoles;
     if (result.tlsFault.reason == TlsReason::ClientCertificateWanted && !d->gate->missing(d->target).empty())
@@ -266,8 +289,10 @@ void ConnectionTest::reportDatabase(const QByteArray &answer)
     denied.removeIf([&fact](const QString &table) { return fact.readable.contains(table); });
     if (fact.access == DatabaseFact::Access::NoRights)
         denied = QStringList{u"pg_monitor"_s};
-    const QString advice = tr("Rollcall needs a role like this one. Create it on the primary, in the database %1.")
-                               .arg(d->file->databaseName());
+    const QString advice =
+        d->inContainer ? QString()
+                       : tr("Rollcall needs a role like this one. Create it on the primary, in the database %1.")
+                             .arg(d->file->databaseName());
     if (!fact.unread.isEmpty())
         m_report.add(TestStep::Rights, tr("No usable answer for: %1").arg(fact.unread.join(u", ")), Mark::Warning);
     if (fact.access == DatabaseFact::Access::NoLogin)
@@ -279,9 +304,9 @@ void ConnectionTest::reportDatabase(const QByteArray &answer)
     else
         m_report.add(TestStep::Rights,
                      tr("May read: %1").arg((QStringList{u"pg_monitor"_s} + fact.readable).join(u", ")));
-    if (m_report.hasFailed())
+    if (m_report.hasFailed() && !d->inContainer)
         m_report.command = postgres::roleCommand(d->settings.login ? d->settings.login->user : u"rollcall"_s,
-                                                 d->file->databaseName(), tables);
+                                                 d->file->databaseName(), tables, d->asAdmin);
     m_report.servers = relatedServers(fact, d->databases).join(u", ");
     if (m_report.servers.isEmpty())
         return;

@@ -23,7 +23,10 @@ std::vector<HostPurpose> HostPurpose::of(const ClusterFile &file)
     }
     for (const HostCommand &command : accessLogCommands(file))
         tails.commands << command.shown;
-    std::vector<HostPurpose> all{tails, inspection, audit, bundle};
+    HostPurpose database{tr("Read the status of the database, automatically")};
+    for (const HostMachine &machine : databaseMachines(file))
+        database.commands << databaseCommand(machine, file.databaseName()).shown;
+    std::vector<HostPurpose> all{tails, database, inspection, audit, bundle};
     for (HostPurpose &purpose : all)
         purpose.commands.removeDuplicates();
     return all;

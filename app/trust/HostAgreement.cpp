@@ -56,18 +56,19 @@ std::set<QString> optionalCommands(const ClusterFile &file, const Agreements &ag
 std::vector<HostMachine> machinesWithSsh(const ClusterFile &file)
 {
     std::vector<HostMachine> machines;
-    for (int i = 0; i < file.databaseId(0).value; ++i) {
-        HostMachine machine =
-            file.isProxy(TargetId{i}) ? proxyMachineOf(file) : machineOf(file.settings(TargetId{i}), file.jumpHost);
-        if (!machine.login.isEmpty())
-            machines.push_back(std::move(machine));
+    for (TargetId id{0}; file.isNode(id); ++id.value) {
+        if (const TargetSettings node = file.settings(id); !node.ssh.isEmpty())
+            machines.push_back(machineOf(node, file.jumpHost));
     }
+    if (HostMachine proxy = proxyMachineOf(file); !proxy.login.isEmpty())
+        machines.push_back(std::move(proxy));
     return machines;
 }
 
 bool dependsOnSsh(const ClusterFile &file)
 {
-    return file.extras->recorder || !file.jumpHost.isEmpty() || !machinesWithSsh(file).empty();
+    return file.extras->recorder || !file.jumpHost.isEmpty() || !machinesWithSsh(file).empty() ||
+           !databaseMachines(file).empty();
 }
 
 SshAccess::IsAgreed agreedCommands(const Agreements &agreements)
@@ -122,13 +123,16 @@ std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)
         if (isNew)
             agreements.push_back(*agreement);
     }
-    const Destination proxy = destinationOf(accessLogMachineOf(file));
-    for (const HostCommand &command : accessLogCommands(file)) {
-        if (agreements.empty() || agreements.back().to != proxy)
-            agreements.push_back({Agreement::Kind::Commands, command.shown, proxy});
+    const auto add = [&agreements](const HostMachine &machine, const HostCommand &command) {
+        if (const Destination to = destinationOf(machine); agreements.empty() || agreements.back().to != to)
+            agreements.push_back({Agreement::Kind::Commands, command.shown, to});
         else
             agreements.back().name += u'\n' + command.shown;
-    }
+    };
+    for (const HostCommand &command : accessLogCommands(file))
+        add(accessLogMachineOf(file), command);
+    for (const HostMachine &machine : databaseMachines(file))
+        add(machine, databaseCommand(machine, file.databaseName()));
     return agreements;
 }
 

@@ -6,6 +6,7 @@
 #include "cluster/Pods.h"
 #include "cluster/ProductProfile.h"
 #include "net/SystemProxy.h"
+#include "watch/ContainerDatabase.h"
 #include "watch/FormerProbes.h"
 
 #include <QPointer>
@@ -246,6 +247,8 @@ void Watch::Private::makeProbes(bool keepsSessions)
                     continue;
                 if (target.settings.isWorkload && spec->isPrimary)
                     spec = withSession(*spec, m_pods->session());
+                else if (target.settings.isReadInContainer())
+                    spec = withSession(*spec, containerStatusSession(m_hosts, m_clock, *m_file, id));
                 else if (keepsSessions)
                     spec = withSessionsOf(spec, former);
                 target.hasOnDemand |= target.isOnDemand(*spec);

@@ -133,6 +133,7 @@ rollcall_schedule(hosts.databases databases ${hosts} Database)
 rollcall_schedule(hosts.patroni databases ${hosts} Patroni)
 rollcall_schedule(containers.pods containers ${hosts} Kubernetes)
 rollcall_schedule(containers.compose containers ${hosts} Compose)
+rollcall_schedule(containers.stock containers ${hosts} Stock)
 # Of those, the scenes in which a fault of the guide would cost users their service or their data.
 rollcall_schedule(hosts.upgrade safety ${hosts} Terminal.test_behind_nginx)
 rollcall_schedule(hosts.last-node safety ${hosts} Terminal.test_the_last_node_in_nginx_is_not_drained)

@@ -96,8 +96,10 @@ std::optional<DatabaseAddress> DatabaseAddress::read(const QString &text)
 QString DatabaseAddress::hosts() const
 {
     QStringList all;
-    for (const DatabaseServer &server : servers)
-        all << (server.host.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(server.host).arg(server.port);
+    for (const DatabaseServer &server : servers) {
+        if (!server.host.isEmpty())
+            all << (server.host.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(server.host).arg(server.port);
+    }
     return all.join(u", "_s);
 }
 

@@ -177,13 +177,14 @@ SetupRow proxyRow(const ClusterState &state)
 SetupRow databaseRow(const ClusterState &state)
 {
     const DatabaseSettings &database = state.file->database;
-    if (database.servers.empty() || !database.login)
+    const auto isService = [](const DatabaseServer &each) { return !each.service.isEmpty(); };
+    if (database.servers.empty() || (!database.login && !std::ranges::all_of(database.servers, isService)))
         return {RowKind::Database, RowStatus::Open, SetupRow::tr("Needs a read-only login")};
     QStringList hosts;
     QStringList silent;
     for (std::size_t i = 0; i < database.servers.size(); ++i) {
         const TargetState &server = state.target(state.file->databaseId(i));
-        hosts << database.servers[i].host;
+        hosts << (database.login ? server.settings.url.host() : database.servers[i].service);
         if (const auto withheld = rowOfWithheld(RowKind::Database, server, [](const MissingSecret &) { return true; }))
             return *withheld;
         const DatabaseFact *fact = current(server.facts.database);
@@ -191,6 +192,10 @@ SetupRow databaseRow(const ClusterState &state)
             return {RowKind::Database, RowStatus::Trouble, SetupRow::tr("Rejected by %1").arg(hosts.last())};
         if (fact && fact->access == DatabaseFact::Access::NoRights)
             return {RowKind::Database, RowStatus::Trouble, SetupRow::tr("Accepted, but a right is missing")};
+        if (const Reachability &way = server.facts.reachability;
+            !database.login && !way.isLive() && way.failure == NetFailure::ProxyFailed)
+            return {RowKind::Database, RowStatus::Trouble,
+                    SetupRow::tr("Cannot be read: %1").arg(plainText(way.detail, 200))};
         if (!fact || fact->access != DatabaseFact::Access::Read)
             silent << hosts.last();
     }
@@ -199,7 +204,8 @@ SetupRow databaseRow(const ClusterState &state)
         return {RowKind::Database, RowStatus::Unproven,
                 SetupRow::tr("Waiting for %1…").arg(plainText(silent.join(u", ")))};
     return {RowKind::Database, RowStatus::Done,
-            plainText(SetupRow::tr("%1 on %2").arg(database.login->user, hosts.join(u", ")))};
+            plainText(database.login ? SetupRow::tr("%1 on %2").arg(database.login->user, hosts.join(u", "))
+                                     : SetupRow::tr("Read in the container of %1, over ssh").arg(hosts.join(u", ")))};
 }
 
 SetupRow hostsRow(const ClusterFile &file)

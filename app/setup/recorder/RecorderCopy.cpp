@@ -132,10 +132,14 @@ RecorderCopy::Adapted RecorderCopy::adaptedTo(const QVersionNumber &version, con
     ClusterFile &file = adapted.file;
     if (file.extras->notify.empty())
         adapted.notes << tr("This cluster file has no channel, so the recorder will alert nobody.");
+    const auto isReadOverSsh = [&file](const DatabaseServer &each) {
+        return !each.service.isEmpty() && !file.database.login;
+    };
     if (!mayLogIn()) {
         for (Node &node : file.nodes)
             node.ssh.reset();
         file.ssh = {};
+        std::erase_if(file.database.servers, isReadOverSsh);
         file.extras->accessLog = {};
         adapted.notes << tr("The recorder will not log in to the hosts, because you have not agreed to that here.");
     }
@@ -147,6 +151,17 @@ RecorderCopy::Adapted RecorderCopy::adaptedTo(const QVersionNumber &version, con
     if (file.kubernetes)
         adapted.notes << tr("Your login to Kubernetes is not copied. The recorder needs its own context “%1”.")
                              .arg(file.kubernetes->context);
+    if (version < QVersionNumber(0, 6)) { // it would refuse a file with these keys
+        if (std::erase_if(file.database.servers, isReadOverSsh) > 0)
+            adapted.notes << tr("Until you upgrade the recorder, it does not read the database in its container.");
+        for (std::size_t i = 0; i < file.database.servers.size(); ++i) {
+            DatabaseServer &server = file.database.servers[i];
+            if (server.host.isEmpty())
+                server.host = file.settings(file.databaseId(i)).url.host();
+            server.service.clear();
+        }
+        file.proxy.values.remove(QStringLiteral("containerName"));
+    }
     AccessLogSettings &log = file.extras->accessLog;
     if (version < QVersionNumber(0, 5)) {
         log = {};

@@ -3,6 +3,7 @@
 #include "ui/setup/page/ServerForms.h"
 
 #include "base/TypedText.h"
+#include "cluster/ContainerCommands.h"
 #include "cluster/ProductProfile.h"
 #include "health/state/SiteShape.h"
 #include "secrets/TypedSecret.h"
@@ -258,6 +259,9 @@ public:
           m_servers(
               new DatabaseFields(m_theme, m_change->draft(), true, DatabaseAddress{before().database.servers}.hosts()))
     {
+        if (m_isService)
+            addText(tr("With the node's ssh login, Rollcall reads this database in its container. Fill in this form "
+                       "only to connect to a published port instead."));
         addText(tr("Run this on the primary to create a read-only role. It asks for a new password; an existing role "
                    "keeps its own. Then admit the role in pg_hba.conf."));
         CodeBlock *role = newCode({});
@@ -270,7 +274,7 @@ public:
         if (user->text().isEmpty())
             user->setText(u"rollcall"_s);
         const auto showRole = [this, role, user] {
-            role->setCode(AccessHelp::databaseRole(before().product, user->text().trimmed(),
+            role->setCode(AccessHelp::databaseRole(before(), user->text().trimmed(),
                                                    m_servers->databaseField()->text().trimmed()));
         };
         connect(user, &QLineEdit::textChanged, this, showRole);
@@ -288,7 +292,13 @@ private:
         DatabaseAddress &address = read.value();
         ClusterDraft &draft = m_change->draft();
         const std::vector<DatabaseServer> &listed = before().database.servers;
-        for (std::size_t i = listed.size(); i-- > 0;) {
+        const bool staysService = m_isService && address.servers.size() == 1;
+        if (staysService) {
+            draft.setValue(u"database.servers[0].host"_s, address.servers.front().host);
+            draft.setValue(u"database.servers[0].port"_s, address.servers.front().port);
+            address.servers.clear();
+        }
+        for (std::size_t i = listed.size(); !staysService && i-- > 0;) {
             const auto isSame = [&old = listed[i]](const DatabaseServer &each) {
                 return each.host == old.host && each.port == old.port;
             };
@@ -323,6 +333,7 @@ private:
     void takeRemedy(const ConnectionReport &report) override { m_servers->addServers(report.servers); }
 
     DatabaseFields *m_servers;
+    const bool m_isService = databaseContainerOf(before()).has_value();
 };
 
 } // namespace
