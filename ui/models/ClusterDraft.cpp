@@ -197,7 +197,8 @@ QString ClusterDraft::addDatabase(const DatabaseAddress &address, const QString 
                          address.caFile.isEmpty() ? QJsonObject() : QJsonObject{{u"caFile"_s, address.caFile}});
     QStringList added;
     for (const DatabaseServer &server : address.servers) {
-        QJsonObject entry{{u"host"_s, server.host}};
+        QJsonObject entry{{server.service.isEmpty() ? u"host"_s : u"service"_s,
+                           server.service.isEmpty() ? server.host : server.service}};
         if (server.port != DatabaseServer().port)
             entry.insert("port"_L1, server.port);
         added << changed.append(u"database.servers"_s, u"db"_s, entry);

@@ -4,6 +4,7 @@
 #include "setup/AccessHelp.h"
 #include "support/FakeClock.h"
 #include "support/HostileServer.h"
+#include "support/Places.h"
 #include "trust/HostAgreement.h"
 #include "ui/models/GuideDraft.h"
 #include "ui/parts/CodeBlock.h"
@@ -38,6 +39,7 @@ public:
     Q_DISABLE_COPY_MOVE(PostgresServer)
 
     void sql(const QString &statements) { run(u"psql -v ON_ERROR_STOP=1 mattermost"_s, statements); }
+    QString socketFolder() const { return m_folder.path(); }
     /// Without a terminal, the password is read from the input.
     void paste(const QString &command, const QString &password)
     {
@@ -206,6 +208,73 @@ TEST_F(SetupPageTest, AContainerGetsContainerCommands)
     const QString commands = AccessHelp::of(u"mattermost"_s, true, saved().settings(TargetId{0}).install).commands;
     EXPECT_TRUE(commands.contains(u"'/srv/my chat/compose.yml' exec -T chat mmctl --local roles system-admin rollcall"))
         << qPrintable(commands);
+}
+
+TEST_F(SetupPageTest, OnTheVendorsComposeSiteAnSshLoginIsEnough)
+{
+    PostgresServer postgres;
+    postgres.sql(u"CREATE DATABASE chat"_s);
+    QProcess server;
+    server.start(u"env"_s, {u"MM_SQLSETTINGS_DATASOURCE=postgres://mmuser:x@postgres:5432/chat"_s, u"cat"_s});
+    ASSERT_TRUE(server.waitForStarted());
+    const auto stop = qScopeGuard([&server, programs = qgetenv("PATH")] {
+        qputenv("PATH", programs);
+        server.closeWriteChannel();
+        server.waitForFinished();
+    });
+    qputenv("PATH", QByteArray(sshd.path({}).toUtf8() + ':' + qgetenv("PATH"))); // the watch's ssh
+    ASSERT_TRUE(QDir().mkpath(sshd.path(u"bin/stock"_s)));
+    ASSERT_TRUE(QFile::link(test::sourcePath("tests/live/hosts/stock-docker"), sshd.path(u"bin/docker"_s)));
+    ASSERT_TRUE(QFile::link(u"/bin/true"_s, sshd.path(u"bin/ps"_s))); // this computer may run a real server
+    const QDir versions(u"/usr/lib/postgresql"_s);
+    sshd.write(u"bin/stock/env"_s, u"PGHOST=%1 PATH=%2/bin:/usr/bin"_s
+                                       .arg(postgres.socketFolder(), versions.entryInfoList().last().filePath())
+                                       .toUtf8());
+    sshd.write(u"bin/stock/postgres"_s, "running 7b01\n");
+    sshd.write(u"bin/stock/pid"_s, QByteArray::number(server.processId()));
+    sshd.write(u"bin/stock/calls"_s, {});
+    sshd.write(u"sshd.conf"_s,
+               sshd.read(u"sshd.conf"_s) + "SetEnv PATH=" + sshd.path(u"bin"_s).toUtf8() + ":/usr/bin\n");
+    sshd.stop();
+    sshd.start();
+    sshd.write(u"known"_s, "127.0.0.2 " + sshd.read(u"host.pub"_s));
+
+    ASSERT_TRUE(saveFile(path, R"({"schema": 1, "name": "chat", "timeout": "60s",
+        "nodes": [{"name": "chat", "url": "http://127.0.0.2:8065"}]})"));
+    window.files().openCluster(path);
+    click(window, u"headerMore"_s);
+    click(row(u"hosts"_s));
+    write("root");
+    enter();
+    ASSERT_TRUE(says(row(u"hosts"_s), u"The server runs in Docker"_s));
+    takePicture(u"compose"_s);
+    EXPECT_FALSE(sshd.read(u"bin/stock/calls"_s).contains("compose -f")) << "not shown yet";
+    enter();
+    ASSERT_TRUE(says(row(u"hosts"_s), u"has found more"_s)) << "the database";
+    EXPECT_FALSE(saved().install);
+    enter();
+    ASSERT_TRUE(isDone(u"hosts"_s));
+
+    const ClusterFile file = saved();
+    EXPECT_EQ(file.install, (InstallSettings{.kind = InstallSettings::Kind::Docker,
+                                             .path = u"/mattermost"_s,
+                                             .service = u"mattermost"_s,
+                                             .composeFiles = {u"/opt/chat/docker-compose.yml"_s,
+                                                              u"/opt/chat/docker-compose.nginx.yml"_s}}));
+    EXPECT_EQ(file.database, (DatabaseSettings{.name = u"chat"_s,
+                                               .servers = {{.name = u"db1"_s, .host = {}, .service = u"postgres"_s}}}));
+    EXPECT_EQ(file.proxy.values.value(u"containerName"_s), u"nginx_mattermost"_s);
+    EXPECT_TRUE(awaitedHostAgreements(file, agreements).empty());
+    EXPECT_TRUE(isDone(u"database"_s));
+
+    const JumpRoute route(means, {});
+    const ConnectionTest database(means, file, file.databaseId(0), route, false);
+    ASSERT_TRUE(test::waitFor([&database] { return database.isFinished(); }));
+    EXPECT_EQ(database.report().lines.front().text, u"Reached the container of postgres"_s);
+    click(row(u"database"_s));
+    EXPECT_THAT(row(u"database"_s).findChild<CodeBlock *>()->code().toStdString(),
+                testing::HasSubstr("docker-compose.nginx.yml exec postgres sh -c"));
+    takePicture(u"compose-database"_s);
 }
 
 TEST_F(SetupPageTest, WhatFailsItsTestIsNotSavedUnlessTheUserInsists)

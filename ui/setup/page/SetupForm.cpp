@@ -49,7 +49,7 @@ SetupForm::SetupForm(const Parts &parts, const QString &action)
     connect(m_anyway, &QPushButton::clicked, this, [this] { save(SecretVault::Place::Keychain); });
     connect(m_inMemory, &QPushButton::clicked, this, [this] { save(SecretVault::Place::Memory); });
     connect(m_view, &ConnectionReportView::remedyAccepted, this, &SetupForm::acceptRemedy);
-    forgetTest();
+    SetupForm::forgetTest();
 }
 
 Label *SetupForm::addText(const QString &text, Label::Role role)

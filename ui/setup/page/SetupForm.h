@@ -68,7 +68,7 @@ protected:
     /// With a button that copies it.
     CodeBlock *newCode(const QString &code);
     /// Drops the running test and its outcome, which are about what was entered before.
-    void forgetTest();
+    virtual void forgetTest();
     void tell(const QString &text, std::optional<Tone> tone = {});
     void keyPressEvent(QKeyEvent *event) override;
 

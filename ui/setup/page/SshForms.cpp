@@ -3,9 +3,11 @@
 #include "ui/setup/page/SshForms.h"
 
 #include "base/TypedText.h"
+#include "cluster/ContainerCommands.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "cluster/ProductProfile.h"
+#include "setup/ContainerSearch.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
 #include "ui/models/SetupRows.h"
@@ -75,6 +77,16 @@ public:
             m_compose = addField(tr("Compose files"), u"composeFiles"_s, m_install.composeFiles.join(u", "),
                                  tr("Only with Compose: full paths, with commas between them"));
         }
+        const std::vector<DatabaseServer> &servers = before().database.servers;
+        const bool isSingle = m_container && before().nodes.size() == 1 && !before().nodes.front().install;
+        m_maySearch = isSingle && profileOf(before().product).hasSettingsAudit;
+        if (m_maySearch && !before().database.login && (servers.empty() || databaseContainerOf(before())))
+            m_database = addField(tr("Database service"), u"databaseService"_s,
+                                  servers.empty() ? QString() : servers.front().service,
+                                  tr("Only with Compose: Rollcall looks for it"));
+        if (m_maySearch && (before().proxy.kind.isEmpty() || before().proxy.kind == u"nginx"))
+            m_nginx = addField(tr("Container of nginx"), u"proxyContainer"_s, proxyContainerOf(before()),
+                               tr("Only with Docker: Rollcall looks for it"));
         m_logins = addText({});
         for (const HostPurpose &purpose : HostPurpose::of(before())) {
             auto *fold = new Fold(m_theme, purpose.title);
@@ -98,10 +110,10 @@ private:
         return login.text();
     }
 
-    /// Absent unless the user has changed these fields.
+    /// Absent unless the user or a search has changed these fields.
     std::optional<InstallSettings> typedInstall() const
     {
-        if (!m_container || (!m_container->isModified() && !m_compose->isModified()))
+        if (!m_container || (!m_container->isModified() && !m_compose->isModified() && !m_hasFoundInstall))
             return std::nullopt;
         InstallSettings install = m_install;
         install.service = typedValue(m_container->text());
@@ -126,6 +138,14 @@ private:
             node.ssh = loginOf(node);
         if (m_proxy)
             file.ssh.proxy = typedValue(m_proxy->text());
+        if (m_database) {
+            file.database.name = m_databaseName;
+            file.database.servers.resize(m_database->text().trimmed().isEmpty() ? 0 : 1);
+            for (DatabaseServer &server : file.database.servers)
+                server.service = typedValue(m_database->text());
+        }
+        if (m_nginx)
+            file.proxy.values.insert(u"containerName"_s, typedValue(m_nginx->text()));
         QStringList logins;
         for (const HostMachine &machine : machinesWithSsh(file))
             logins << machine.login;
@@ -166,13 +186,89 @@ private:
             const QString login = typedValue(m_proxy->text());
             draft.setValue(u"ssh.proxy"_s, unlessEmpty(login));
         }
+        if (m_database)
+            applyDatabase(typedValue(m_database->text()));
+        if (m_nginx && typedValue(m_nginx->text()) != proxyContainerOf(before()))
+            draft.setValue(u"proxy.containerName"_s, unlessEmpty(typedValue(m_nginx->text())));
         return {};
+    }
+
+    void applyDatabase(const QString &service)
+    {
+        ClusterDraft &draft = m_change->draft();
+        const std::vector<DatabaseServer> &listed = before().database.servers;
+        if (listed.empty() && !service.isEmpty())
+            draft.addDatabase({.servers = {{.name = {}, .host = {}, .service = service}}}, {});
+        else if (!listed.empty() && service.isEmpty() && listed.front().host.isEmpty())
+            draft.removeEntry(u"database.servers[0]"_s);
+        else if (!listed.empty())
+            draft.setValue(u"database.servers[0].service"_s, unlessEmpty(service));
+        if (m_databaseName != before().database.name)
+            draft.setValue(u"database.name"_s, m_databaseName);
     }
 
     void test(const ClusterFile &file) override
     {
+        m_entered = file;
         testLogins(std::make_unique<LoginTest>(m_means, machinesWithSsh(file)));
     }
+
+    void forgetTest() override
+    {
+        m_search.reset();
+        SetupForm::forgetTest();
+    }
+
+    void passed() override
+    {
+        if (!m_maySearch)
+            return SetupForm::passed();
+        tell(tr("Looking for containers…"));
+        m_search = std::make_unique<ContainerSearch>(m_means, m_entered, agreements(m_entered),
+                                                     [this](const ContainerSite &site) { offer(site); });
+    }
+
+    /// Other values mean other commands, so nothing is saved until the user has agreed to those too.
+    void offer(const ContainerSite &site)
+    {
+        const InstallSettings install = m_entered.settings(TargetId{0}).install;
+        const bool isNamed = install.kind == InstallSettings::Kind::Docker && install.service == site.service &&
+                             std::ranges::all_of(site.composeFiles, [&install](const QString &file) {
+                                 return install.composeFiles.contains(file);
+                             });
+        bool isNews = false;
+        const auto fill = [&isNews](QLineEdit *field, const QString &value) {
+            if (field && !field->isModified() && field->text() != value) {
+                field->setText(value);
+                field->setCursorPosition(0);
+                isNews = true;
+            }
+        };
+        if (site.service.isEmpty() || (!isNamed && (m_container->isModified() || m_compose->isModified())))
+            return SetupForm::passed();
+        if (!isNamed) {
+            m_hasFoundInstall = true;
+            fill(m_container, site.service);
+            fill(m_compose, site.composeFiles.join(u", "));
+        }
+        if (!site.databaseService.isEmpty() || (site.isDatabaseElsewhere && before().database.servers.empty()))
+            fill(m_database, site.databaseService);
+        if (m_database && m_databaseName.isEmpty() && !site.databaseName.isEmpty() &&
+            site.databaseName != m_entered.databaseName() && m_database->text() == site.databaseService) {
+            m_databaseName = site.databaseName;
+            isNews = true;
+        }
+        if (!site.proxyContainer.isEmpty() && m_nginx && m_nginx->text().isEmpty())
+            fill(m_nginx, site.proxyContainer);
+        if (!isNews)
+            return SetupForm::passed();
+        preview();
+        tell(isNamed ? tr("Rollcall has found more, and changed the fields and commands above. Check them, and agree "
+                          "again.")
+                     : tr("The server runs in Docker, so Rollcall has changed the fields and commands above. Check "
+                          "them, and agree again."));
+    }
+
     std::vector<Agreement> agreements(const ClusterFile &file) const override { return hostAgreementsFor(file); }
 
     SshLogin m_first; ///< what the fields began with
@@ -182,6 +278,13 @@ private:
     InstallSettings m_install = before().install.value_or(InstallSettings());
     QLineEdit *m_container = nullptr; ///< null: the product has no known image
     QLineEdit *m_compose = nullptr;
+    bool m_hasFoundInstall = false;
+    QLineEdit *m_database = nullptr; ///< null: the file has other servers, or a login
+    QString m_databaseName = before().database.name;
+    QLineEdit *m_nginx = nullptr; ///< null: the proxy is no nginx beside a single server
+    bool m_maySearch = false;
+    ClusterFile m_entered; ///< what is being tested
+    std::unique_ptr<ContainerSearch> m_search;
     Label *m_logins = nullptr;
     std::vector<std::pair<Fold *, CodeBlock *>> m_commands; ///< by purpose
 };
