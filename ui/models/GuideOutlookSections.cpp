@@ -124,7 +124,8 @@ GuideSection found(const GuideDraft &draft)
             return check.id == u"data.backup" && check.result != Check::Result::Pass;
         }));
     if (!section.rows.empty() && draft.isUpgrade() && !draft.reason(PlanReason::Kind::Untried)) {
-        add(GuideOutlook::tr("Uploads"), {GuideOutlook::tr("The upgrade neither touches them nor backs them up.")}, false);
+        add(GuideOutlook::tr("Uploads"), {GuideOutlook::tr("The upgrade neither touches them nor backs them up.")},
+            false);
         if (std::ranges::count(draft.procedures(), u"backup"_s, &GuideDraft::Choice::id) > 0) {
             section.rows.back().id = u"uploads"_s;
             section.rows.back().actions = {{u"backup"_s, GuideOutlook::tr("Plan a Full Backup"), {}, true}};

@@ -3,6 +3,7 @@
 #include "guide/plan/DataPlan.h"
 
 #include "guide/plan/PlanWording.h"
+#include "guide/procedure/PlanValues.h"
 #include "health/state/Databases.h"
 
 #include <QDir>
@@ -49,10 +50,12 @@ DataPlan::DataPlan(const ClusterState &state, const HostAnswers &answers, const 
 
 QString DataPlan::databaseService() const
 {
-    const auto &servers = m_state.file->database.servers;
-    if (isCompose() && m_seen.imageTags.contains(m_seen.databaseHost) && !m_seen.databaseHost.isEmpty())
+    if (!isCompose() || m_seen.databaseHost.isEmpty() || m_seen.imageTags.isEmpty())
+        return procedures::databaseServiceOf(*m_state.file);
+    if (m_seen.imageTags.contains(m_seen.databaseHost))
         return m_seen.databaseHost;
-    return isCompose() && servers.size() == 1 ? QString() /*SERVICE*/ : QString();
+    // The server may know the container by another name, so the cluster file can still say which it is.
+    return m_state.file->database.servers.empty() ? QString() : procedures::databaseServiceOf(*m_state.file);
 }
 
 int DataPlan::postgres() const
@@ -91,16 +94,11 @@ DataPlan::Values DataPlan::folderValues() const
 DataPlan::Values DataPlan::databaseValues() const
 {
     const ClusterFile &file = *m_state.file;
-    const auto &servers = file.database.servers;
     const Values here{{u"databaseOn"_s, m_node.name}, {u"isDatabaseApart"_s, u"no"_s}};
-    const bool isUnnamed = file.nodes.size() == 1 && file.ssh.database.isEmpty() && servers.empty();
     Values values{{u"databaseIn"_s, u"host"_s}};
-    if (const QString service = databaseService();
-        !service.isEmpty() || (isCompose() && isUnnamed && m_seen.imageTags.isEmpty())) {
+    if (const QString service = databaseService(); !service.isEmpty()) {
         values = here;
-        values.insert(u"databaseIn"_s, u"compose"_s);
-        if (!service.isEmpty())
-            values.insert(u"dbService"_s, service);
+        values.insert({{u"databaseIn"_s, u"compose"_s}, {u"dbService"_s, service}});
     } else if (const Installation::Cluster *cluster = m_seen.ownCluster()) {
         values.insert(here);
         values.insert(u"dbPort"_s, QString::number(cluster->port));
@@ -119,7 +117,7 @@ DataPlan::Values DataPlan::upgradeValues(int to, const QString &stamp) const
     Values values{{u"pgFrom"_s, QString::number(postgres())}, {u"pgTo"_s, QString::number(to)}};
     QString folder;
     const QString composeFolder = parentOf(m_node.install.composeFiles.value(0));
-    const bool isInCompose = databaseValues().value(u"databaseIn"_s) == u"compose";
+    const bool isInCompose = !databaseService().isEmpty();
     if (isInCompose) {
         static const QRegularExpression Numbers(uR"(\A[\d.]+)"_s);
         if (QString tag = m_seen.imageTags.value(databaseService()); tag.contains(Numbers))
@@ -175,7 +173,7 @@ QString DataPlan::obstacleOfUpgrade(int to) const
     if (postgres() == 0 || to <= postgres())
         return postgres() == 0 ? u"unread"_s : u"not-newer"_s;
     const bool movesMount = postgres() < PostgresWithNewMount && to >= PostgresWithNewMount;
-    return movesMount && databaseValues().value(u"databaseIn"_s) == u"compose" ? u"mount"_s : QString();
+    return movesMount && !databaseService().isEmpty() ? u"mount"_s : QString();
 }
 
 Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres, const Wording &wording) const

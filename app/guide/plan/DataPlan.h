@@ -25,7 +25,7 @@ private:
     using Values = QMap<QString, QString>;
 
     bool isCompose() const { return !m_node.install.composeFiles.isEmpty(); }
-    /// The service of Compose that holds the database; empty if it was not seen in one.
+    /// The service of Compose that holds the database; empty if none does.
     QString databaseService() const;
     int postgres() const;
     Values folderValues() const;

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/Site.h"
 
+#include "audit/RunningInstall.h"
 #include "base/ShellQuoting.h"
 #include "cluster/Roles.h"
 #include "health/state/Databases.h"
 
 #include <QDir>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QVersionNumber>
 #include <algorithm>
@@ -19,15 +19,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 using InstallKind = InstallSettings::Kind;
-
-/// The running server of the unit that the cluster file names; null if none was seen.
-const Installation::Server *serverOf(const Installation &seen, const InstallSettings &install)
-{
-    const auto found = std::ranges::find_if(seen.servers, [&install](const Installation::Server &each) {
-        return each.unit == install.service || each.unit + u".service"_s == install.service;
-    });
-    return found == seen.servers.end() || install.kind == InstallKind::Docker ? nullptr : &*found;
-}
 
 /// On another port, a pooler may give the database another name, or a second server may listen.
 bool isDirect(const Installation &seen)
@@ -52,35 +43,10 @@ bool isNamed(const Installation::Container &container, const InstallSettings &in
 /// The key `install` that describes what runs on the host. Empty unless that is certain.
 QString correctionOf(const Installation &seen, const InstallSettings &install)
 {
-    std::vector<QJsonObject> found;
-    const Installation::Server *own = serverOf(seen, install);
-    for (const Installation::Server &server : seen.servers) {
-        if (own && own != &server)
-            continue;
-        QJsonObject &key = found.emplace_back(QJsonObject{{u"service"_s, server.unit}});
-        if (!server.folder.isEmpty())
-            key.insert(u"path"_s, server.folder);
-        if (server.folder == seen.folder && seen.isPackage)
-            key.insert(u"kind"_s, *seen.isPackage ? u"package"_s : u"tarball"_s);
-        else if (install.kind == InstallKind::Docker) // whether a package owns it is only read once that is corrected
-            key.insert(u"kind"_s, u"tarball"_s);
-        if (!install.user.isEmpty() && !server.user.isEmpty())
-            key.insert(u"user"_s, install.user == seen.owner ? install.user : server.user);
-        if (!install.arch.isEmpty() && !seen.arch.isEmpty())
-            key.insert(u"arch"_s, seen.arch);
-    }
-    for (const Installation::Container &each : seen.containers.value_or(std::vector<Installation::Container>())) {
-        if (own || !each.runsProduct)
-            continue;
-        QJsonObject &key = found.emplace_back(QJsonObject{{u"kind"_s, u"docker"_s}, {u"service"_s, each.name}});
-        if (!each.service.isEmpty() && each.composeFiles.value(0).startsWith(u'/')) {
-            key.insert(u"service"_s, each.service);
-            key.insert(u"composeFiles"_s, QJsonArray::fromStringList(each.composeFiles));
-        }
-    }
-    return found.size() == 1 ? QString(u"\"install\": "_s +
-                                       QString::fromUtf8(QJsonDocument(found.front()).toJson(QJsonDocument::Compact)))
-                             : QString();
+    const QJsonObject found = runningInstall(seen, install);
+    return found.isEmpty()
+               ? QString()
+               : QString(u"\"install\": "_s + QString::fromUtf8(QJsonDocument(found).toJson(QJsonDocument::Compact)));
 }
 
 /// What the commands for a node rely on.

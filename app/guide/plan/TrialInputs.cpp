@@ -5,6 +5,7 @@
 #include "base/ShellQuoting.h"
 #include "cluster/FieldForms.h"
 #include "cluster/Operations.h"
+#include "guide/procedure/PlanValues.h"
 #include "guide/rollout/StepRunner.h"
 #include "net/Ssh.h"
 
@@ -55,11 +56,11 @@ std::vector<TrialInput> trialInputs(const Preparation &prepared)
     const InstallSettings install = file.nodes.empty() ? InstallSettings() : file.settings(TargetId{0}).install;
     const QString node = file.nodes.empty() ? QString() : file.nodes.front().name;
     const bool isCompose = installationOf(install) == "compose"_L1;
-    const bool isBeside = file.nodes.size() == 1 && file.ssh.database.isEmpty() && file.database.servers.empty();
+    const QString service = procedures::databaseServiceOf(file);
     // As for the procedure's own dump.
     QMap<QString, QString> values{{u"dbName"_s, file.database.name.isEmpty() ? u"mattermost"_s : file.database.name},
-                                  {u"dbService"_s, u"postgres"_s},
-                                  {u"databaseIn"_s, isCompose && isBeside ? u"compose"_s : u"host"_s},
+                                  {u"dbService"_s, service},
+                                  {u"databaseIn"_s, service.isEmpty() ? u"host"_s : u"compose"_s},
                                   {u"databaseOn"_s, u"database"_s},
                                   {u"service"_s, install.service},
                                   {u"to"_s, prepared.stage.to}};

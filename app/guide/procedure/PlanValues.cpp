@@ -149,6 +149,14 @@ bool isConfigInDatabase(const ClusterFile &file, const ProcedureRequest &request
     return request.isConfigInDatabase || file.settings(TargetId{0}).install.config == u"database";
 }
 
+QString databaseServiceOf(const ClusterFile &file)
+{
+    const std::vector<DatabaseServer> &servers = file.database.servers;
+    if (file.nodes.size() != 1 || !file.composeNode().isValid() || servers.size() > 1)
+        return {};
+    return !servers.empty() ? servers.front().service : file.ssh.database.isEmpty() ? u"postgres"_s : QString();
+}
+
 PlanValues::PlanValues(const Book &book, const ClusterFile &file, const ProcedureRequest &request,
                        const PlanNodes &nodes)
     : m_book(book), m_file(file), m_request(request), m_nodes(nodes)
@@ -353,11 +361,10 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
         if (name == "oldSlot"_L1)
             return replicaName(server.name);
     }
-    if (name == "databaseIn"_L1) {
-        const bool isBeside =
-            m_nodes.order.size() == 1 && m_file.ssh.database.isEmpty() && m_file.database.servers.empty();
-        return isBeside && value(u"install"_s, node) == u"compose" ? u"compose"_s : u"host"_s;
-    }
+    if (name == "databaseIn"_L1)
+        return databaseServiceOf(m_file).isEmpty() ? u"host"_s : u"compose"_s;
+    if (name == "dbService"_L1)
+        return known(databaseServiceOf(m_file));
     if (name == "hasProxy"_L1)
         return answer(m_file.hasProxy());
     if (name == "hasStatistics"_L1)

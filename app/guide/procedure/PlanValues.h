@@ -8,6 +8,8 @@
 namespace rollcall::procedures {
 
 bool isConfigInDatabase(const ClusterFile &file, const ProcedureRequest &request);
+/// The service that holds a single Compose server's database, by the cluster file alone; empty if none does.
+QString databaseServiceOf(const ClusterFile &file);
 /// What a rebuilt database server calls itself and its replication slot.
 QString replicaName(const QString &server);
 /// `procedure.value` unless the user's own command can be shown as it is, and kept in a journal.

@@ -156,7 +156,8 @@ std::optional<StepAdvice> migrationOf(const Rollout &rollout)
 {
     const ProcedureStep *step = rollout.state().current();
     if (const GuideText loss = lossToAccept(rollout.state()); !loss.isEmpty())
-        return StepAdvice{loss, {progressLine(QT_TRANSLATE_NOOP("Wording", "They also lose whatever they write until the switch."))}};
+        return StepAdvice{
+            loss, {progressLine(QT_TRANSLATE_NOOP("Wording", "They also lose whatever they write until the switch."))}};
     if (step && step->id == "schema"_L1 && rollout.cluster())
         return schemaAdvice(rollout.state(), *rollout.cluster());
     if (const WorkloadFact *fact = rollout.cluster() ? workloadOf(*rollout.cluster()) : nullptr;
