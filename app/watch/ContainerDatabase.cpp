@@ -49,7 +49,7 @@ PsqlReply connectionFailureIn(const QString &text)
 class PsqlRunner final : public QObject
 {
 public:
-    PsqlRunner(SshAccess &hosts, Clock &clock, HostMachine machine, QString database)
+    PsqlRunner(SshAccess &hosts, Clock &clock, const HostMachine &machine, QString database)
         : m_clock(clock), m_database(std::move(database)), m_ssh(hosts.prepare(machine, {}))
     {
         connect(m_ssh.get(), &HostCollection::output, this,

@@ -14,7 +14,7 @@ FILES = ['/opt/chat/docker-compose.yml', '/opt/chat/docker-compose.nginx.yml']
 DATABASE = {'servers': [{'name': 'db1', 'service': 'postgres'}]}
 PSQL = 'psql -XAt -h /run/postgresql -U mmuser'
 NGINX = '''error_log /var/log/nginx/mm.error.log; events {} http { server { listen 8080; client_max_body_size 1M;
-    location / { proxy_set_header Authorization "Bearer 4rq7x1"; proxy_pass http://127.0.0.1:8065; } } }'''
+    location / { proxy_pass http://127.0.0.1:8065; } } }'''
 
 
 class Scenes:
@@ -81,8 +81,10 @@ class Scenes:
 
     def test_a_watch_keeps_its_login_but_no_session_and_follows_a_new_container(self):
         self.open_stock(rules={'investigate': False, 'logInterval': '1d'})
-        self.node.run('kill "$(cat /run/sshd.pid)"; while pgrep -x sshd; do sleep 0.1; done; /usr/sbin/sshd -E /run/logins')
-        self.addCleanup(self.desktop.start(self.desktop.program, 'watch', self.site.file, stdout=subprocess.DEVNULL).kill)
+        self.node.run('kill "$(cat /run/sshd.pid)"; while pgrep -x sshd; do sleep 0.1; done')
+        self.node.run('/usr/sbin/sshd -E /run/logins')
+        watch = self.desktop.start(self.desktop.program, 'watch', self.site.file, stdout=subprocess.DEVNULL)
+        self.addCleanup(watch.kill)
 
         def logins_after_readings(container):
             wait_for(lambda: self.node.run(f'cat {STOCK}/calls').count(f'exec -i {container}') >= 10, 'five readings')
@@ -98,7 +100,8 @@ class Scenes:
                 {PSQL} mattermost -c "BEGIN; SELECT pg_advisory_lock(1); $statement" >/dev/null 2>&1 &
                 until {PSQL} postgres -c "SELECT wait_event FROM pg_stat_activity" | grep -q PgSleep; do sleep 0.1; done
             done''')
-        blocked = wait_for(lambda: [each for each in self.report()['findings'] if each['code'] == 'database.blocked'], 'the lock')
+        blocked = wait_for(lambda: [each for each in self.report()['findings'] if each['code'] == 'database.blocked'],
+                           'the lock')
         step = next(step for step in blocked[0]['advice'] if 'pg_terminate_backend' in step['command'])
         self.assertEqual(step['host'], 'node1')
         self.assertIn('(1 row)', self.node.run(shlex.join(['runuser', 'deploy', '-c', step['command']])))
@@ -113,5 +116,5 @@ class Scenes:
         self.node.run('''echo "$(date '+%Y/%m/%d %T') [alert] 7#7: 512 worker_connections are not enough" \\
             >/var/log/nginx/mm.error.log''')
         finding = next(each for each in self.report()['findings'] if each['code'] == 'proxy.misconfigured')
-        self.assertEqual(finding['advice'][0]['command'],
-                         'sudo docker exec nginx_mattermost nginx -t && sudo docker exec nginx_mattermost nginx -s reload')
+        nginx = 'sudo docker exec nginx_mattermost nginx'
+        self.assertEqual(finding['advice'][0]['command'], f'{nginx} -t && {nginx} -s reload')

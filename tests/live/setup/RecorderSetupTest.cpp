@@ -11,6 +11,7 @@
 
 #include <QCheckBox>
 #include <QDirIterator>
+#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 
@@ -219,6 +220,21 @@ TEST_F(RecorderSetupTest, AMachineThatCannotRecordIsLeftAlone)
     EXPECT_TRUE(says(recorder(), u"needs a folder"_s));
     EXPECT_EQ(filesThere(u"/.config"_s), QStringList());
     EXPECT_FALSE(saved().extras->recorder);
+}
+
+TEST_F(RecorderSetupTest, ADatabaseInAContainerNeedsSshAndARecorderThatKnowsIt)
+{
+    ClusterFile file = saved();
+    file.install = InstallSettings{.composeFiles = {u"/opt/chat/compose.yml"_s}};
+    file.nodes[0].ssh = u"root@127.0.0.2"_s;
+    file.database = {.servers = {{.name = u"db1"_s, .host = {}, .service = u"postgres"_s}}};
+    file.proxy.values.insert(u"containerName"_s, u"web"_s);
+    agreements.agreeForThisRun(agreementsFor(file));
+    EXPECT_TRUE(copyOf(file)->adaptedTo({0, 6}, {}).file.database.servers.empty());
+    agreements.agreeForThisRun(hostAgreementsFor(file));
+    EXPECT_EQ(copyOf(file)->adaptedTo({0, 6}, {}).file.database, file.database);
+    const QByteArray older = copyOf(file)->adaptedTo({0, 5}, {}).file.toJson();
+    EXPECT_FALSE(older.contains("\"service\"") || older.contains("containerName")) << older.toStdString();
 }
 
 TEST_F(RecorderSetupTest, OnlyWhatWasAgreedIsCopiedAndNoSshKey)
