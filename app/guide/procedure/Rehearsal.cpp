@@ -36,6 +36,8 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"undrain"_L1, "undrain {node}"_L1},
         Row{"stop"_L1, "stop {node}"_L1},
         Row{"stop-all"_L1, "stop {node}"_L1},
+        Row{"stop-alone"_L1, "stop {node}"_L1},
+        Row{"undo-stop-alone"_L1, "start {node}"_L1},
         Row{"stop-web"_L1, "stop {node}"_L1},
         Row{"undo-stop-web"_L1, "start {node}"_L1},
         Row{"drain-again"_L1, "drain {node}"_L1},
