@@ -17,8 +17,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
         for (const Installation::Cluster &cluster : seen.clusters)
             words << cluster.version << cluster.name;
         words += seen.imageTags.values();
-        const QString data = seen.mounted(QStringLiteral("mattermost"), QStringLiteral("/mattermost/data"));
-        fuzz::require(data.isEmpty() || data.startsWith(u'/'));
+        const QString folder = seen.mounted(QStringLiteral("mattermost"), QStringLiteral("/mattermost/data"));
+        fuzz::require(folder.isEmpty() || folder.startsWith(u'/'));
         for (const QString &word : std::as_const(words))
             fuzz::require(!word.startsWith(u'-') && !word.contains(u' ') && !word.contains(u'/'));
     }
