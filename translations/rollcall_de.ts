@@ -275,6 +275,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>Dies ist eine Demo mit erfundener Vorgeschichte. Lösen Sie im Menü Störungen einen Fehler aus oder proben Sie in der Anleitung ein Upgrade.</translation>
     </message>
+    <message>
+        <source>Mattermost 10 in Docker Compose</source>
+        <translation>Mattermost 10 in Docker Compose</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1644,6 +1648,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Role</source>
         <translation>Rolle</translation>
     </message>
+    <message>
+        <source>expected a node with install.composeFiles</source>
+        <translation>ein Knoten mit install.composeFiles wird erwartet</translation>
+    </message>
+    <message>
+        <source>Service in Compose</source>
+        <translation>Dienst in Compose</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2090,6 +2102,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
         <translation>Prüfen Sie das Passwort, pg_hba.conf und ob der Befehl oben auf dem Primärserver ausgeführt wurde.</translation>
+    </message>
+    <message>
+        <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
+        <translation>Mit dem ssh-Zugang des Knotens liest Rollcall diese Datenbank in ihrem Container. Füllen Sie dieses Formular nur aus, um stattdessen einen veröffentlichten Port zu nutzen.</translation>
     </message>
 </context>
 <context>
@@ -3120,10 +3136,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Uploads</translation>
     </message>
     <message>
-        <source>Not part of this backup. The upgrade does not touch them.</source>
-        <translation>Nicht Teil dieser Sicherung. Das Upgrade lässt sie unverändert.</translation>
-    </message>
-    <message>
         <source>What will happen</source>
         <translation>Was passieren wird</translation>
     </message>
@@ -3138,6 +3150,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Only the first %1 are listed.</source>
         <translation>Nur die ersten %1 sind aufgeführt.</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Letzte Sicherung</translation>
+    </message>
+    <message>
+        <source>The upgrade neither touches them nor backs them up.</source>
+        <translation>Das Upgrade ändert sie nicht und sichert sie auch nicht.</translation>
+    </message>
+    <message>
+        <source>Plan a Full Backup</source>
+        <translation>Vollständige Sicherung planen</translation>
     </message>
 </context>
 <context>
@@ -3340,6 +3364,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Abort…</source>
         <translation>Verfahren beenden…</translation>
+    </message>
+    <message>
+        <source>Switch to the backup</source>
+        <translation>Auf die Sicherung umstellen</translation>
     </message>
 </context>
 <context>
@@ -3653,6 +3681,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Not checked, because Rollcall could not see it</source>
         <translation>Nicht geprüft, weil Rollcall es nicht sehen konnte</translation>
     </message>
+    <message>
+        <source>Plan the Upgrade to PostgreSQL %1 First</source>
+        <translation>Zuerst Upgrade auf PostgreSQL %1 planen</translation>
+    </message>
+    <message>
+        <source>Plan the Restore</source>
+        <translation>Wiederherstellung planen</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3807,6 +3843,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Ready: %1</source>
         <translation>Bereit: %1</translation>
     </message>
+    <message>
+        <source>Upgrade PostgreSQL</source>
+        <translation>PostgreSQL aktualisieren</translation>
+    </message>
+    <message>
+        <source>Back up</source>
+        <translation>Sichern</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>Sicherung wiederherstellen</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3944,6 +3992,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Collect logs and details, for a bundle</source>
         <translation>Logs und Details sammeln, für ein Bundle</translation>
     </message>
+    <message>
+        <source>Read the status of the database, automatically</source>
+        <translation>Den Status der Datenbank lesen, automatisch</translation>
+    </message>
 </context>
 <context>
     <name>HostsForm</name>
@@ -3998,6 +4050,34 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Only with Compose: full paths, with commas between them</source>
         <translation>Nur mit Compose: vollständige Pfade, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Database service</source>
+        <translation>Datenbankdienst</translation>
+    </message>
+    <message>
+        <source>Only with Compose: Rollcall looks for it</source>
+        <translation>Nur mit Compose: Rollcall sucht danach</translation>
+    </message>
+    <message>
+        <source>Container of nginx</source>
+        <translation>nginx-Container</translation>
+    </message>
+    <message>
+        <source>Only with Docker: Rollcall looks for it</source>
+        <translation>Nur mit Docker: Rollcall sucht danach</translation>
+    </message>
+    <message>
+        <source>Looking for containers…</source>
+        <translation>Container werden gesucht…</translation>
+    </message>
+    <message>
+        <source>Rollcall has found more, and changed the fields and commands above. Check them, and agree again.</source>
+        <translation>Rollcall hat noch mehr gefunden und die Felder und Befehle oben geändert. Prüfen Sie sie und stimmen Sie erneut zu.</translation>
+    </message>
+    <message>
+        <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
+        <translation>Der Server läuft in Docker, daher hat Rollcall die Felder und Befehle oben geändert. Prüfen Sie sie und stimmen Sie erneut zu.</translation>
     </message>
 </context>
 <context>
@@ -5100,6 +5180,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Whether users reach the server</source>
         <translation>Ob Benutzer den Server erreichen</translation>
+    </message>
+    <message>
+        <source>Cannot be read: %1</source>
+        <translation>Nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>Read in the container of %1, over ssh</source>
+        <translation>Wird im Container von %1 gelesen, über ssh</translation>
     </message>
 </context>
 <context>
@@ -17173,10 +17261,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Die Sandbox darf die Sicherung oder die neue Version nicht lesen, auch nicht als root. Starten Sie den Probelauf als Eigentümer der Dateien.</translation>
     </message>
     <message>
-        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation>Die Version enthält kein lesbares bin/mattermost ({value}). Geben Sie das Archiv des Herstellers oder den entpackten Ordner an.</translation>
-    </message>
-    <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
         <translation>Die Version ist für eine andere Architektur gebaut. Laden Sie für den Probelauf die für linux-{value} herunter.</translation>
     </message>
@@ -18662,10 +18746,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Beim Wechsel wird nur umbenannt. Das alte Programm bleibt in {stage}. Konfiguration, Daten, Logs und Plugins werden nicht angetastet.</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
-        <translation>Der Rückweg lässt die Datenbank unverändert. Die alte Version läuft mit einem neueren Schema, wenn jeder Upgrade-Hinweis das sagt, zurück bis zum vorigen Extended Support Release. Sonst brechen Sie ab, stoppen Mattermost und spielen den Dump ein; alles seither Geschriebene geht verloren.</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>Das ist erst erledigt, wenn Rollcall den Server gesund und wie geplant gesehen hat.</translation>
     </message>
@@ -19663,6 +19743,554 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>The run does not wait for these tasks. To do them in between, go step by step</source>
         <translation>Der Durchlauf wartet nicht auf diese Aufgaben. Um sie zwischendurch zu erledigen, gehen Sie schrittweise vor</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is over a week old: {time} UTC, in {folder}</source>
+        <translation>die letzte Sicherung durch Rollcall ist über eine Woche alt: {time} UTC, in {folder}</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is from {time} UTC, in {folder}</source>
+        <translation>die letzte Sicherung durch Rollcall ist vom {time} UTC und liegt in {folder}</translation>
+    </message>
+    <message>
+        <source>Make a new one with the guide, unless another tool backs up this site.</source>
+        <translation>Erstellen Sie mit der Anleitung eine neue, sofern kein anderes Werkzeug diese Installation sichert.</translation>
+    </message>
+    <message>
+        <source>No line of this output counts what is not in the backup.</source>
+        <translation>Keine Zeile dieser Ausgabe gibt an, wie viel in der Sicherung fehlt.</translation>
+    </message>
+    <message>
+        <source>It is unknown how much users lose: the databases could not be compared.</source>
+        <translation>Wie viel die Benutzer verlieren, ist unbekannt: Die Datenbanken ließen sich nicht vergleichen.</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
+        <translation>Benutzer verlieren, was nicht in der Sicherung ist. Bisheriger Stand: Beiträge: {posts}, Uploads: {files}, Konten: {accounts}.</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here.</source>
+        <translation>So lange dauerten die Schritte hier zuletzt.</translation>
+    </message>
+    <message>
+        <source>A backup leaves nothing to undo.</source>
+        <translation>Bei einer Sicherung gibt es nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <translation>Die aktuellen Daten bleiben erhalten, daher ist ein Rollback möglich. Benutzer verlieren dann, was sie nach der Umstellung geschrieben haben.</translation>
+    </message>
+    <message>
+        <source>While the data is copied</source>
+        <translation>Während die Daten kopiert werden</translation>
+    </message>
+    <message>
+        <source>These steps are for PostgreSQL, and this site uses MySQL.</source>
+        <translation>Diese Schritte gelten für PostgreSQL, diese Installation nutzt aber MySQL.</translation>
+    </message>
+    <message>
+        <source>The database is managed by a provider or an operator, and these steps need a shell on its host. Use that service&apos;s own backups and upgrades.</source>
+        <translation>Die Datenbank wird von einem Anbieter oder Operator verwaltet, diese Schritte brauchen aber eine Shell auf ihrem Host. Nutzen Sie die Sicherungen und Upgrades dieses Dienstes.</translation>
+    </message>
+    <message>
+        <source>These steps are for a tarball, a package or Compose. If Compose runs this container, set install.composeFiles in the cluster file.</source>
+        <translation>Diese Schritte gelten für ein Tar-Archiv, ein Paket oder Compose. Läuft dieser Container unter Compose, setzen Sie install.composeFiles in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Patroni manages this database, and would undo such a change. Follow Patroni&apos;s own steps for a major upgrade.</source>
+        <translation>Patroni verwaltet diese Datenbank und würde eine solche Änderung rückgängig machen. Folgen Sie für ein Major-Upgrade der Anleitung von Patroni.</translation>
+    </message>
+    <message>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <translation>Diese Datenbank hat Replikate, die einer neuen Hauptversion nicht folgen können. Aktualisieren Sie alle gemeinsam von Hand, oder entfernen Sie die Replikate zuerst.</translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
+        <translation>Rollcall weiß nicht, welche PostgreSQL-Version läuft. Tragen Sie einen ssh-Zugang zum Server oder einen Zugang zur Datenbank ein.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
+        <translation>Es läuft PostgreSQL {from}, daher gibt es kein Upgrade auf {to}.</translation>
+    </message>
+    <message>
+        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <translation>Ab Version 18 braucht das PostgreSQL-Image einen anderen Mount in der Compose-Datei. Wählen Sie 17.</translation>
+    </message>
+    <message>
+        <source>Name the backup: its folder on the host, or a dump.</source>
+        <translation>Geben Sie die Sicherung an: ihren Ordner auf dem Host oder einen Dump.</translation>
+    </message>
+    <message>
+        <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
+        <translation>Die Sicherung läge in einem Ordner, der selbst gesichert wird. Wählen Sie einen anderen Ordner.</translation>
+    </message>
+    <message>
+        <source>A backup on the same disk or machine is not enough. Copy its folder to another machine. It holds passwords and all messages, unencrypted.</source>
+        <translation>Eine Sicherung auf demselben Datenträger oder Rechner genügt nicht. Kopieren Sie ihren Ordner auf einen anderen Rechner. Sie enthält Passwörter und alle Nachrichten, unverschlüsselt.</translation>
+    </message>
+    <message>
+        <source>The backup has the database, the configuration, the uploads and the plugins. It leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>Die Sicherung enthält die Datenbank, die Konfiguration, die Uploads und die Plugins. Nicht enthalten sind das Programm, seine Unit, Logs, Suchindizes sowie Konfiguration und Zertifikate des Proxys.</translation>
+    </message>
+    <message>
+        <source>The uploads are in S3 or another object store, and are not in this backup. Back them up there. It also leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>Die Uploads liegen in S3 oder einem anderen Objektspeicher und sind nicht in dieser Sicherung. Sichern Sie sie dort. Ebenfalls nicht enthalten sind das Programm, seine Unit, Logs, Suchindizes sowie Konfiguration und Zertifikate des Proxys.</translation>
+    </message>
+    <message>
+        <source>The dump stays on the database&apos;s host, in a folder of the same name. A restore needs both folders.</source>
+        <translation>Der Dump bleibt auf dem Host der Datenbank, in einem gleichnamigen Ordner. Eine Wiederherstellung braucht beide Ordner.</translation>
+    </message>
+    <message>
+        <source>Only the database is restored. Uploads, plugins and the configuration stay as they are.</source>
+        <translation>Nur die Datenbank wird wiederhergestellt. Uploads, Plugins und die Konfiguration bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>Datenbank, Uploads, Plugins und Einstellungen werden auf den Stand der Sicherung zurückgesetzt. Dieser Server behält seine Adresse, seine Ordner und seine Verbindung zur Datenbank.</translation>
+    </message>
+    <message>
+        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
+        <translation>Datenbank und Uploads werden auf den Stand der Sicherung zurückgesetzt. Die Knoten behalten ihre Konfigurationsdateien.</translation>
+    </message>
+    <message>
+        <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
+        <translation>Alle Datenbanken auf diesem Server werden aktualisiert. Stoppen Sie alles andere, was darauf schreibt.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot guide that.</source>
+        <translation>Dabei kann Rollcall Sie nicht anleiten.</translation>
+    </message>
+    <message>
+        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball, its unpacked folder, or an image from docker save.</source>
+        <translation>Die Version enthält kein lesbares bin/mattermost ({value}). Geben Sie das Archiv des Herstellers, den entpackten Ordner oder ein Image aus docker save an.</translation>
+    </message>
+    <message>
+        <source>The image is incomplete or damaged. Pull it and save it again.</source>
+        <translation>Das Image ist unvollständig oder beschädigt. Laden Sie es erneut herunter und speichern Sie es noch einmal.</translation>
+    </message>
+    <message>
+        <source>The image has no /mattermost/bin/mattermost. Check which image was saved.</source>
+        <translation>Das Image enthält kein /mattermost/bin/mattermost. Prüfen Sie, welches Image gespeichert wurde.</translation>
+    </message>
+    <message>
+        <source>The file holds several images. Save only Mattermost&apos;s, with its tag.</source>
+        <translation>Die Datei enthält mehrere Images. Speichern Sie nur das von Mattermost, mit seinem Tag.</translation>
+    </message>
+    <message>
+        <source>The image&apos;s layers are compressed. To read them, install the package {value}.</source>
+        <translation>Die Layer des Images sind komprimiert. Installieren Sie das Paket {value}, um sie zu lesen.</translation>
+    </message>
+    <message>
+        <source>Fetching failed on {value}</source>
+        <translation>Abruf fehlgeschlagen auf {value}</translation>
+    </message>
+    <message>
+        <source>{value} asks for a password, which Rollcall cannot enter. Run the command there yourself, save its output to a file, and choose that file here.</source>
+        <translation>{value} verlangt ein Passwort, das Rollcall nicht eingeben kann. Führen Sie den Befehl dort selbst aus, speichern Sie die Ausgabe in einer Datei und wählen Sie diese hier aus.</translation>
+    </message>
+    <message>
+        <source>The file could not be saved ({value}). Choose another folder for the copy.</source>
+        <translation>Die Datei ließ sich nicht speichern ({value}). Wählen Sie einen anderen Ordner für die Kopie.</translation>
+    </message>
+    <message>
+        <source>They also lose whatever they write until the switch.</source>
+        <translation>Auch alles, was die Benutzer bis zur Umstellung noch schreiben, geht verloren.</translation>
+    </message>
+    <message>
+        <source>Once the rollback is over or aborted, Rollcall offers to restore {path}.</source>
+        <translation>Sobald der Rollback abgeschlossen oder abgebrochen ist, bietet Rollcall an, {path} wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>If {from} does not work with this database, restore the dump from before the upgrade. Users then lose everything since.</source>
+        <translation>Falls {from} mit dieser Datenbank nicht läuft, spielen Sie den Dump von vor dem Upgrade ein. Benutzer verlieren dann alles, was seither hinzukam.</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover the next steps.</source>
+        <translation>Ihre Freigabe gilt nicht für die nächsten Schritte.</translation>
+    </message>
+    <message>
+        <source>Check the ssh login and the database&apos;s service in Setup. The user needs the group docker, or sudo without a password.</source>
+        <translation>Prüfen Sie den ssh-Zugang und den Datenbankdienst auf der Seite Einrichtung. Der Benutzer braucht die Gruppe docker oder sudo ohne Passwort.</translation>
+    </message>
+    <message>
+        <source>Check database.name and the server&apos;s service in the cluster file. In that container, psql must be able to log in as POSTGRES_USER without a password.</source>
+        <translation>Prüfen Sie database.name und den Dienst des Servers in der Clusterdatei. In diesem Container muss sich psql ohne Passwort als POSTGRES_USER anmelden können.</translation>
+    </message>
+    <message>
+        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <translation>Eine beschädigte oder unpassende Sicherung fällt auf, bevor sich etwas ändert.</translation>
+    </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>Ein voller Datenträger könnte den Server oder seine Datenbank zum Stillstand bringen.</translation>
+    </message>
+    <message>
+        <source>Ask the server that Mattermost will reach.</source>
+        <translation>Den Server abfragen, mit dem sich Mattermost verbinden wird.</translation>
+    </message>
+    <message>
+        <source>Back up to {backupFolder}</source>
+        <translation>In {backupFolder} sichern</translation>
+    </message>
+    <message>
+        <source>Carry over the settings, the access rules and the right to create tables.</source>
+        <translation>Die Einstellungen, die Zugriffsregeln und das Recht zum Anlegen von Tabellen übernehmen.</translation>
+    </message>
+    <message>
+        <source>Check for python3, which merges the settings.</source>
+        <translation>Prüfen, ob python3 vorhanden ist, das die Einstellungen zusammenführt.</translation>
+    </message>
+    <message>
+        <source>Check that the Compose files take the image and the folder from .env.</source>
+        <translation>Prüfen, ob die Compose-Dateien das Image und den Ordner aus .env übernehmen.</translation>
+    </message>
+    <message>
+        <source>Check that the backup is from this machine.</source>
+        <translation>Prüfen, ob die Sicherung von diesem Rechner stammt.</translation>
+    </message>
+    <message>
+        <source>Check that the backup is not from a newer version.</source>
+        <translation>Sicherstellen, dass die Sicherung nicht von einer neueren Version stammt.</translation>
+    </message>
+    <message>
+        <source>Check that the configuration is kept in the same way.</source>
+        <translation>Prüfen, ob die Konfiguration auf dieselbe Weise gespeichert ist.</translation>
+    </message>
+    <message>
+        <source>Check that the database has not been changed again since.</source>
+        <translation>Sicherstellen, dass die Datenbank seither nicht erneut umgestellt wurde.</translation>
+    </message>
+    <message>
+        <source>Check that the earlier data is still there.</source>
+        <translation>Prüfen, ob die früheren Daten noch vorhanden sind.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of the uploads exists.</source>
+        <translation>Prüfen, ob der Ordner der Uploads existiert.</translation>
+    </message>
+    <message>
+        <source>Check that the server is the one in the plan.</source>
+        <translation>Prüfen, ob es der Server aus dem Plan ist.</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a copy.</source>
+        <translation>Prüfen, ob Platz für eine Kopie ist.</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a second database.</source>
+        <translation>Prüfen, ob Platz für eine zweite Datenbank ist.</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>Prüfen, ob in {backupFolder} Platz ist</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server.</source>
+        <translation>Prüfen, ob dies ein Einzelserver ist.</translation>
+    </message>
+    <message>
+        <source>Check the backup</source>
+        <translation>Sicherung prüfen</translation>
+    </message>
+    <message>
+        <source>Compare the size of the backup with the free room.</source>
+        <translation>Die Größe der Sicherung mit dem freien Platz vergleichen.</translation>
+    </message>
+    <message>
+        <source>Compare the size of the database with the free room.</source>
+        <translation>Die Größe der Datenbank mit dem freien Platz vergleichen.</translation>
+    </message>
+    <message>
+        <source>Confirm where the files are</source>
+        <translation>Speicherort der Dateien bestätigen</translation>
+    </message>
+    <message>
+        <source>Copy every database and role.</source>
+        <translation>Alle Datenbanken und Rollen kopieren.</translation>
+    </message>
+    <message>
+        <source>Copy the Compose files and .env.</source>
+        <translation>Die Compose-Dateien und .env kopieren.</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <translation>Daten nach PostgreSQL {pgTo} kopieren und die Zeilenzahl jeder Tabelle vergleichen</translation>
+    </message>
+    <message>
+        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <translation>Die Dateien kopieren. Ändern sich dabei welche, ist das kein Fehler.</translation>
+    </message>
+    <message>
+        <source>Copy with pg_upgrade, and count the rows before and after.</source>
+        <translation>Mit pg_upgrade kopieren und die Zeilen vorher und nachher zählen.</translation>
+    </message>
+    <message>
+        <source>Count the rows in both.</source>
+        <translation>Die Zeilen auf beiden Servern zählen.</translation>
+    </message>
+    <message>
+        <source>Count what users would lose.</source>
+        <translation>Zählen, was Benutzer verlieren würden.</translation>
+    </message>
+    <message>
+        <source>Decide whether to switch to the backup</source>
+        <translation>Über die Umstellung auf die Sicherung entscheiden</translation>
+    </message>
+    <message>
+        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
+        <translation>Die Kopie löschen, die niemand benutzt hat. PostgreSQL {pgTo} bleibt installiert.</translation>
+    </message>
+    <message>
+        <source>Delete the restored copy, which nobody has used.</source>
+        <translation>Die wiederhergestellte Kopie löschen, die niemand benutzt hat.</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup</source>
+        <translation>Unfertige Sicherung löschen</translation>
+    </message>
+    <message>
+        <source>Delete the unused copy</source>
+        <translation>Unbenutzte Kopie löschen</translation>
+    </message>
+    <message>
+        <source>End the container that made the copy.</source>
+        <translation>Den Container beenden, der die Kopie erstellt hat.</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <translation>Alles wird auf den Stand der Sicherung zurückgesetzt, auch Bearbeitungen, Löschungen und Passwörter.</translation>
+    </message>
+    <message>
+        <source>Gather the statistics for fast queries.</source>
+        <translation>Statistiken für schnelle Abfragen erheben.</translation>
+    </message>
+    <message>
+        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <translation>PostgreSQL {pgTo} herunterladen und den Platz für eine Kopie prüfen</translation>
+    </message>
+    <message>
+        <source>Give other roles the rights that they have now.</source>
+        <translation>Anderen Rollen ihre bisherigen Rechte geben.</translation>
+    </message>
+    <message>
+        <source>Give the new server the port of the old one.</source>
+        <translation>Dem neuen Server den Port des alten geben.</translation>
+    </message>
+    <message>
+        <source>Give the old server its port back, and start it.</source>
+        <translation>Dem alten Server seinen Port zurückgeben und ihn starten.</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom}</source>
+        <translation>Zu PostgreSQL {pgFrom} zurückkehren</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom} and its data.</source>
+        <translation>Zu PostgreSQL {pgFrom} und dessen Daten zurückkehren.</translation>
+    </message>
+    <message>
+        <source>Go back to the time of the backup?</source>
+        <translation>Auf den Stand der Sicherung zurückgehen?</translation>
+    </message>
+    <message>
+        <source>Install the new version beside the old one.</source>
+        <translation>Die neue Version neben der alten installieren.</translation>
+    </message>
+    <message>
+        <source>Is the configuration in {configFolder}, and are the uploads in {dataFolder}?</source>
+        <translation>Liegt die Konfiguration in {configFolder}, und liegen die Uploads in {dataFolder}?</translation>
+    </message>
+    <message>
+        <source>It gets its name only now that it is complete. Copy it to another machine afterwards.</source>
+        <translation>Sie erhält ihren Namen erst jetzt, da sie vollständig ist. Kopieren Sie sie danach auf einen anderen Rechner.</translation>
+    </message>
+    <message>
+        <source>Keep the backup as {backup}</source>
+        <translation>Sicherung als {backup} ablegen</translation>
+    </message>
+    <message>
+        <source>Keep the settings that say where this server, its files and its database are.</source>
+        <translation>Die Einstellungen beibehalten, die angeben, wo dieser Server, seine Dateien und seine Datenbank zu finden sind.</translation>
+    </message>
+    <message>
+        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <translation>Den Dump in eine neue Datenbank laden, die dem Besitzer der aktuellen gehört.</translation>
+    </message>
+    <message>
+        <source>Make a folder that only you can read.</source>
+        <translation>Einen Ordner anlegen, den nur Sie lesen können.</translation>
+    </message>
+    <message>
+        <source>Move the present files aside, and the restored ones in.</source>
+        <translation>Die aktuellen Dateien beiseitelegen und die wiederhergestellten an ihre Stelle verschieben.</translation>
+    </message>
+    <message>
+        <source>Move the restored files aside, and the earlier ones back.</source>
+        <translation>Die wiederhergestellten Dateien beiseitelegen und die früheren zurückverschieben.</translation>
+    </message>
+    <message>
+        <source>Note it as the last backup of this installation.</source>
+        <translation>Als letzte Sicherung dieser Installation vermerken.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
+        <translation>Fügen Sie die Ausgabe des letzten Befehls ein. Oder bestätigen Sie, dass alle Befehle erfolgreich waren.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
+        <translation>Fügen Sie die Ausgabe der letzten beiden Befehle ein. Oder bestätigen Sie, dass beide erfolgreich waren.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass die Zeilenzahl bei jeder Tabelle übereinstimmt.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass die Datenbank mit PostgreSQL {pgTo} läuft.</translation>
+    </message>
+    <message>
+        <source>Point .env at the new image and the copy, and start the database.</source>
+        <translation>In .env das neue Image und die Kopie eintragen und die Datenbank starten.</translation>
+    </message>
+    <message>
+        <source>Pull the new image.</source>
+        <translation>Das neue Image herunterladen.</translation>
+    </message>
+    <message>
+        <source>Put the old lines back into .env, and start the database.</source>
+        <translation>Die alten Zeilen wieder in .env eintragen und die Datenbank starten.</translation>
+    </message>
+    <message>
+        <source>Read each archive to its end.</source>
+        <translation>Jedes Archiv bis zum Ende lesen.</translation>
+    </message>
+    <message>
+        <source>Read the whole dump.</source>
+        <translation>Den ganzen Dump lesen.</translation>
+    </message>
+    <message>
+        <source>Restore it beside what is there</source>
+        <translation>Sicherung neben den aktuellen Daten wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Restore {backup}</source>
+        <translation>{backup} wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the usual folders.</source>
+        <translation>Rollcall konnte das nicht auslesen, daher verwenden die Schritte die üblichen Ordner.</translation>
+    </message>
+    <message>
+        <source>Start the new version beside the old one.</source>
+        <translation>Die neue Version neben der alten starten.</translation>
+    </message>
+    <message>
+        <source>Stop the new server, and keep it from starting at boot.</source>
+        <translation>Den neuen Server stoppen und seinen Start beim Booten verhindern.</translation>
+    </message>
+    <message>
+        <source>Swap the databases in one transaction.</source>
+        <translation>Die Datenbanken in einer einzigen Transaktion tauschen.</translation>
+    </message>
+    <message>
+        <source>Switch back to the data from before the restore.</source>
+        <translation>Wieder auf die Daten von vor der Wiederherstellung umstellen.</translation>
+    </message>
+    <message>
+        <source>Switch back to the earlier data</source>
+        <translation>Wieder auf die früheren Daten umstellen</translation>
+    </message>
+    <message>
+        <source>Switch to PostgreSQL {pgTo}</source>
+        <translation>Auf PostgreSQL {pgTo} umstellen</translation>
+    </message>
+    <message>
+        <source>Switch to the restored data, and keep what it replaces</source>
+        <translation>Auf die wiederhergestellten Daten umstellen und die bisherigen behalten</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
+        <translation>Die Kopie wird in {newDbFolder} angelegt. Die alten Daten in {dbFolder} werden nur gelesen.</translation>
+    </message>
+    <message>
+        <source>The last line counts what is not in the backup.</source>
+        <translation>Die letzte Zeile gibt an, wie viel in der Sicherung fehlt.</translation>
+    </message>
+    <message>
+        <source>The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>Die letzte Zeile lautet „The whole dump was read.“</translation>
+    </message>
+    <message>
+        <source>The last line is the version of PostgreSQL.</source>
+        <translation>Die letzte Zeile ist die Version von PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
+        <translation>Die Zeilen „The whole dump was read.“ und „Every archive was read.“</translation>
+    </message>
+    <message>
+        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
+        <translation>Die Anzahl der Tabellen und „Every table has the same number of rows.“</translation>
+    </message>
+    <message>
+        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
+        <translation>Der alte Server wird gestoppt. Seine Daten bleiben in {dbFolder}, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <translation>Bei der Umstellung wird nur umbenannt. Die aktuelle Datenbank bleibt als {replacedDb} erhalten, und jeder Ordner behält seine Dateien in .rollcall-before-{stamp}.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <translation>Bei der Umstellung wird nur umbenannt. Die aktuelle Datenbank bleibt als {replacedDb} erhalten.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise restore the dump afterwards, which loses everything written since.</source>
+        <translation>Der Rückweg lässt die Datenbank unverändert. Die alte Version läuft mit einem neueren Schema, wenn jeder Upgrade-Hinweis das sagt, zurück bis zum vorigen Extended Support Release. Sonst spielen Sie danach den Dump ein; alles seither Geschriebene geht verloren.</translation>
+    </message>
+    <message>
+        <source>Unpack each archive inside the folder that it is for.</source>
+        <translation>Jedes Archiv im zugehörigen Ordner entpacken.</translation>
+    </message>
+    <message>
+        <source>Upgrade PostgreSQL from {pgFrom} to {pgTo}</source>
+        <translation>PostgreSQL von {pgFrom} auf {pgTo} aktualisieren</translation>
+    </message>
+    <message>
+        <source>Users can work again as soon as it is healthy.</source>
+        <translation>Benutzer können wieder arbeiten, sobald der Server fehlerfrei läuft.</translation>
+    </message>
+    <message>
+        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <translation>Benutzer arbeiten weiter, und an ihren Daten ändert sich noch nichts.</translation>
+    </message>
+    <message>
+        <source>Users keep working. The files are copied after the database, so every post in the backup has its uploads.</source>
+        <translation>Benutzer arbeiten weiter. Die Dateien werden nach der Datenbank kopiert, damit jeder Beitrag in der Sicherung seine Uploads hat.</translation>
+    </message>
+    <message>
+        <source>Users keep working. Whatever would prevent the upgrade is found now.</source>
+        <translation>Benutzer arbeiten weiter. Was das Upgrade verhindern würde, fällt jetzt auf.</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the restore. It is kept in the database {restoredDb}.</source>
+        <translation>Benutzer verlieren, was sie seit der Wiederherstellung geschrieben haben. Es bleibt in der Datenbank {restoredDb} erhalten.</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch to PostgreSQL {pgTo}. It is kept in {newDbFolder}.</source>
+        <translation>Benutzer verlieren, was sie seit der Umstellung auf PostgreSQL {pgTo} geschrieben haben. Es bleibt in {newDbFolder} erhalten.</translation>
+    </message>
+    <message>
+        <source>Verify every file.</source>
+        <translation>Jede Datei prüfen.</translation>
+    </message>
+    <message>
+        <source>Write the backup, and read it back</source>
+        <translation>Sicherung schreiben und zur Kontrolle lesen</translation>
+    </message>
+    <message>
+        <source>Write the checksums, and name the folder.</source>
+        <translation>Die Prüfsummen schreiben und dem Ordner seinen endgültigen Namen geben.</translation>
     </message>
 </context>
 <context>
@@ -21434,6 +22062,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Add these servers, unless you list them under other names. Check their ports.</source>
         <translation>Fügen Sie diese Server hinzu, sofern sie nicht unter anderen Namen eingetragen sind. Prüfen Sie ihre Ports.</translation>
     </message>
+    <message>
+        <source>Reached the container of %1</source>
+        <translation>Container von %1 erreicht</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22544,6 +23180,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>New ve&amp;rsion:</source>
         <translation>Neue Ve&amp;rsion:</translation>
+    </message>
+    <message>
+        <source>Folder on the hos&amp;t:</source>
+        <translation>Ordner auf de&amp;m Host:</translation>
+    </message>
+    <message>
+        <source>Folder or dump on the hos&amp;t:</source>
+        <translation>Ordner oder Dump auf de&amp;m Host:</translation>
     </message>
 </context>
 <context>
@@ -25058,6 +25702,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>Der Rekorder kann das Zugriffslog nicht lesen, weil es auf diesem Computer liegt.</translation>
     </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
+        <translation>Bis Sie den Rekorder aktualisieren, liest er die Datenbank in ihrem Container nicht.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderFetch</name>
@@ -26704,16 +27352,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>S&amp;icherung:</translation>
     </message>
     <message>
-        <source>A file or folder written by pg_dump</source>
-        <translation>Datei oder Ordner von pg_dump</translation>
-    </message>
-    <message>
         <source>&amp;Release:</source>
         <translation>&amp;Version:</translation>
-    </message>
-    <message>
-        <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation>Archiv des Herstellers für %1 oder dessen Ordner</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
@@ -26754,6 +27394,82 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>&amp;Keep Running</source>
         <translation>&amp;Weiterlaufen lassen</translation>
+    </message>
+    <message>
+        <source>Written by pg_dump, or by Rollcall&apos;s backup</source>
+        <translation>Von pg_dump oder aus einer Rollcall-Sicherung</translation>
+    </message>
+    <message>
+        <source>The tarball of %1, its folder, or a saved image</source>
+        <translation>Archiv von %1, dessen Ordner oder ein gespeichertes Image</translation>
+    </message>
+    <message>
+        <source>&amp;Fetch from Host…</source>
+        <translation>Vom &amp;Host abrufen…</translation>
+    </message>
+    <message>
+        <source>Fetch from the host</source>
+        <translation>Vom Host abrufen</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>A&amp;usführen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>Nicht enthalten: selbst auf %1 ausführen</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>Auf %1 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>The pulled image stays on the host.</source>
+        <translation>Das heruntergeladene Image bleibt auf dem Host.</translation>
+    </message>
+    <message>
+        <source>The dump reads the whole database, and holds your users&apos; data.</source>
+        <translation>Der Dump liest die ganze Datenbank und enthält die Daten Ihrer Benutzer.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no ssh login for this. Add one in Setup, or run these commands yourself.</source>
+        <translation>Rollcall hat dafür keinen ssh-Zugang. Tragen Sie auf der Seite Einrichtung einen ein, oder führen Sie diese Befehle selbst aus.</translation>
+    </message>
+    <message>
+        <source>Run these commands? Their output is saved in %1, where only you can read it, and deleted when the trial&apos;s dialog closes.</source>
+        <translation>Diese Befehle ausführen? Ihre Ausgabe wird in %1 gespeichert, wo nur Sie sie lesen können, und beim Schließen des Probelauf-Dialogs gelöscht.</translation>
+    </message>
+    <message>
+        <source>Fetching is done. Closing this dialog deletes the fetched files.</source>
+        <translation>Der Abruf ist abgeschlossen. Beim Schließen dieses Dialogs werden die abgerufenen Dateien gelöscht.</translation>
+    </message>
+    <message>
+        <source>Fetching the dump from %1: %2</source>
+        <translation>Der Dump wird von %1 abgerufen: %2</translation>
+    </message>
+    <message>
+        <source>Fetching the image from %1: %2</source>
+        <translation>Das Image wird von %1 abgerufen: %2</translation>
+    </message>
+    <message>
+        <source>Stop fetching?</source>
+        <translation>Abruf abbrechen?</translation>
+    </message>
+    <message>
+        <source>The connection is closed, and the unfinished file is deleted.</source>
+        <translation>Die Verbindung wird geschlossen und die unfertige Datei gelöscht.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop Fetching</source>
+        <translation>Abruf &amp;abbrechen</translation>
+    </message>
+    <message>
+        <source>Fetching was stopped, and the unfinished file deleted.</source>
+        <translation>Der Abruf wurde abgebrochen und die unfertige Datei gelöscht.</translation>
     </message>
 </context>
 <context>

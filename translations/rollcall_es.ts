@@ -275,6 +275,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>Esto es una demostración con un historial ficticio. Provoque un fallo en el menú Fallos o ensaye una actualización en la Guía.</translation>
     </message>
+    <message>
+        <source>Mattermost 10 in Docker Compose</source>
+        <translation>Mattermost 10 en Docker Compose</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1644,6 +1648,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Role</source>
         <translation>Rol</translation>
     </message>
+    <message>
+        <source>expected a node with install.composeFiles</source>
+        <translation>se esperaba un nodo con install.composeFiles</translation>
+    </message>
+    <message>
+        <source>Service in Compose</source>
+        <translation>Servicio en Compose</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2090,6 +2102,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
         <translation>Compruebe la contraseña, pg_hba.conf y que el comando de arriba se ejecutó en el primario.</translation>
+    </message>
+    <message>
+        <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
+        <translation>Con el acceso ssh del nodo, Rollcall lee esta base de datos en su contenedor. Rellene este formulario solo si prefiere conectarse a un puerto publicado.</translation>
     </message>
 </context>
 <context>
@@ -3120,10 +3136,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Archivos subidos</translation>
     </message>
     <message>
-        <source>Not part of this backup. The upgrade does not touch them.</source>
-        <translation>No se incluyen en esta copia de seguridad. La actualización no los toca.</translation>
-    </message>
-    <message>
         <source>What will happen</source>
         <translation>Qué va a pasar</translation>
     </message>
@@ -3138,6 +3150,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Only the first %1 are listed.</source>
         <translation>Solo se muestran los primeros %1 elementos.</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Última copia de seguridad</translation>
+    </message>
+    <message>
+        <source>The upgrade neither touches them nor backs them up.</source>
+        <translation>La actualización no los toca ni los respalda.</translation>
+    </message>
+    <message>
+        <source>Plan a Full Backup</source>
+        <translation>Planificar una copia completa</translation>
     </message>
 </context>
 <context>
@@ -3340,6 +3364,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Abort…</source>
         <translation>Abortar…</translation>
+    </message>
+    <message>
+        <source>Switch to the backup</source>
+        <translation>Cambiar a la copia de seguridad</translation>
     </message>
 </context>
 <context>
@@ -3653,6 +3681,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Not checked, because Rollcall could not see it</source>
         <translation>Sin comprobar, porque Rollcall no pudo verlo</translation>
     </message>
+    <message>
+        <source>Plan the Upgrade to PostgreSQL %1 First</source>
+        <translation>Planificar primero la actualización a PostgreSQL %1</translation>
+    </message>
+    <message>
+        <source>Plan the Restore</source>
+        <translation>Planificar la restauración</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3807,6 +3843,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Ready: %1</source>
         <translation>Listo: %1</translation>
     </message>
+    <message>
+        <source>Upgrade PostgreSQL</source>
+        <translation>Actualizar PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Back up</source>
+        <translation>Hacer una copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>Restaurar una copia de seguridad</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3944,6 +3992,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Collect logs and details, for a bundle</source>
         <translation>Recoger registros y detalles, para un paquete</translation>
     </message>
+    <message>
+        <source>Read the status of the database, automatically</source>
+        <translation>Leer el estado de la base de datos, automáticamente</translation>
+    </message>
 </context>
 <context>
     <name>HostsForm</name>
@@ -3998,6 +4050,34 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Only with Compose: full paths, with commas between them</source>
         <translation>Solo con Compose: rutas completas, separadas por comas</translation>
+    </message>
+    <message>
+        <source>Database service</source>
+        <translation>Servicio de la base de datos</translation>
+    </message>
+    <message>
+        <source>Only with Compose: Rollcall looks for it</source>
+        <translation>Solo con Compose: Rollcall lo busca</translation>
+    </message>
+    <message>
+        <source>Container of nginx</source>
+        <translation>Contenedor de nginx</translation>
+    </message>
+    <message>
+        <source>Only with Docker: Rollcall looks for it</source>
+        <translation>Solo con Docker: Rollcall lo busca</translation>
+    </message>
+    <message>
+        <source>Looking for containers…</source>
+        <translation>Buscando contenedores…</translation>
+    </message>
+    <message>
+        <source>Rollcall has found more, and changed the fields and commands above. Check them, and agree again.</source>
+        <translation>Rollcall ha encontrado más datos y ha cambiado los campos y comandos de arriba. Revíselos y vuelva a autorizarlos.</translation>
+    </message>
+    <message>
+        <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
+        <translation>El servidor se ejecuta en Docker, así que Rollcall ha cambiado los campos y comandos de arriba. Revíselos y vuelva a autorizarlos.</translation>
     </message>
 </context>
 <context>
@@ -5100,6 +5180,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Whether users reach the server</source>
         <translation>Si los usuarios llegan al servidor</translation>
+    </message>
+    <message>
+        <source>Cannot be read: %1</source>
+        <translation>No se puede leer: %1</translation>
+    </message>
+    <message>
+        <source>Read in the container of %1, over ssh</source>
+        <translation>Se lee en el contenedor de %1, por ssh</translation>
     </message>
 </context>
 <context>
@@ -17173,10 +17261,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>El entorno aislado no puede leer la copia de seguridad o la versión, ni siquiera como root. Ejecute la prueba como propietario de los archivos.</translation>
     </message>
     <message>
-        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation>La versión no contiene un bin/mattermost legible ({value}). Indique el tarball del fabricante o su carpeta extraída.</translation>
-    </message>
-    <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
         <translation>La versión está compilada para otra arquitectura. Para la prueba, descargue la de linux-{value}.</translation>
     </message>
@@ -18662,10 +18746,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>El cambio solo renombra. El programa anterior se guarda en {stage}. La configuración, los datos, los registros y los plugins no se tocan.</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
-        <translation>La reversión no toca la base de datos. La versión anterior funciona con un esquema más nuevo si todas las notas lo indican, hasta la anterior versión de soporte extendido. Si no, cancele, detenga Mattermost y restaure el volcado, con lo que se pierde todo lo escrito desde entonces.</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>Solo termina cuando Rollcall lo ha visto sano y según lo previsto.</translation>
     </message>
@@ -19663,6 +19743,554 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>The run does not wait for these tasks. To do them in between, go step by step</source>
         <translation>La ejecución no espera a estas tareas. Para hacerlas entre medias, vaya paso a paso</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is over a week old: {time} UTC, in {folder}</source>
+        <translation>la última copia de seguridad que hizo Rollcall tiene más de una semana: {time} UTC, en {folder}</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is from {time} UTC, in {folder}</source>
+        <translation>la última copia de seguridad que hizo Rollcall es del {time} UTC y está en {folder}</translation>
+    </message>
+    <message>
+        <source>Make a new one with the guide, unless another tool backs up this site.</source>
+        <translation>Haga una nueva con la guía, salvo que otra herramienta respalde este sitio.</translation>
+    </message>
+    <message>
+        <source>No line of this output counts what is not in the backup.</source>
+        <translation>Ninguna línea de esta salida indica cuánto falta en la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>It is unknown how much users lose: the databases could not be compared.</source>
+        <translation>No se sabe cuánto pierden los usuarios: no se pudieron comparar las bases de datos.</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
+        <translation>Los usuarios pierden lo que no está en la copia de seguridad. Por ahora, mensajes: {posts}, archivos subidos: {files}, cuentas: {accounts}.</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here.</source>
+        <translation>Es lo que tardaron los pasos aquí la última vez.</translation>
+    </message>
+    <message>
+        <source>A backup leaves nothing to undo.</source>
+        <translation>Una copia de seguridad no deja nada que deshacer.</translation>
+    </message>
+    <message>
+        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <translation>Los datos actuales se conservan, así que se puede revertir. En ese caso, los usuarios pierden lo que escribieron tras el cambio.</translation>
+    </message>
+    <message>
+        <source>While the data is copied</source>
+        <translation>Mientras se copian los datos</translation>
+    </message>
+    <message>
+        <source>These steps are for PostgreSQL, and this site uses MySQL.</source>
+        <translation>Estos pasos son para PostgreSQL, y este sitio usa MySQL.</translation>
+    </message>
+    <message>
+        <source>The database is managed by a provider or an operator, and these steps need a shell on its host. Use that service&apos;s own backups and upgrades.</source>
+        <translation>La base de datos la gestiona un proveedor o un operador, y estos pasos necesitan una shell en su host. Use las copias de seguridad y actualizaciones de ese servicio.</translation>
+    </message>
+    <message>
+        <source>These steps are for a tarball, a package or Compose. If Compose runs this container, set install.composeFiles in the cluster file.</source>
+        <translation>Estos pasos son para un archivo tar, un paquete o Compose. Si Compose ejecuta este contenedor, defina install.composeFiles en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Patroni manages this database, and would undo such a change. Follow Patroni&apos;s own steps for a major upgrade.</source>
+        <translation>Patroni gestiona esta base de datos y desharía un cambio así. Siga los pasos de Patroni para actualizar a una versión mayor.</translation>
+    </message>
+    <message>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <translation>Esta base de datos tiene réplicas, que no pueden replicar desde una nueva versión mayor. Actualícelas todas a la vez a mano, o quite antes las réplicas.</translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
+        <translation>Rollcall no sabe qué versión de PostgreSQL se ejecuta. Añada un acceso ssh al servidor o un acceso a la base de datos.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
+        <translation>Se está ejecutando PostgreSQL {from}, así que no hay actualización a {to}.</translation>
+    </message>
+    <message>
+        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <translation>A partir de la versión 18, la imagen de PostgreSQL necesita un montaje distinto en el archivo de Compose. Elija la 17.</translation>
+    </message>
+    <message>
+        <source>Name the backup: its folder on the host, or a dump.</source>
+        <translation>Indique la copia de seguridad: su carpeta en el host o un volcado.</translation>
+    </message>
+    <message>
+        <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
+        <translation>La copia de seguridad quedaría dentro de una de las carpetas que se copian. Elija otra carpeta.</translation>
+    </message>
+    <message>
+        <source>A backup on the same disk or machine is not enough. Copy its folder to another machine. It holds passwords and all messages, unencrypted.</source>
+        <translation>Una copia de seguridad en el mismo disco o máquina no basta. Copie su carpeta a otra máquina. Contiene contraseñas y todos los mensajes, sin cifrar.</translation>
+    </message>
+    <message>
+        <source>The backup has the database, the configuration, the uploads and the plugins. It leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>La copia de seguridad incluye la base de datos, la configuración, los archivos subidos y los plugins. No incluye el programa, su unidad, los registros, los índices de búsqueda ni la configuración y los certificados del proxy.</translation>
+    </message>
+    <message>
+        <source>The uploads are in S3 or another object store, and are not in this backup. Back them up there. It also leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>Los archivos subidos están en S3 u otro almacenamiento de objetos y no entran en esta copia de seguridad. Respáldelos allí. La copia tampoco incluye el programa, su unidad, los registros, los índices de búsqueda ni la configuración y los certificados del proxy.</translation>
+    </message>
+    <message>
+        <source>The dump stays on the database&apos;s host, in a folder of the same name. A restore needs both folders.</source>
+        <translation>El volcado se queda en el host de la base de datos, en una carpeta con el mismo nombre. Para restaurar hacen falta ambas carpetas.</translation>
+    </message>
+    <message>
+        <source>Only the database is restored. Uploads, plugins and the configuration stay as they are.</source>
+        <translation>Solo se restaura la base de datos. Los archivos subidos, los plugins y la configuración no cambian.</translation>
+    </message>
+    <message>
+        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>La base de datos, los archivos subidos, los plugins y los ajustes vuelven al momento de la copia de seguridad. Este servidor conserva su dirección, sus carpetas y su conexión a la base de datos.</translation>
+    </message>
+    <message>
+        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
+        <translation>La base de datos y los archivos subidos vuelven al momento de la copia de seguridad. Los nodos conservan sus archivos de configuración.</translation>
+    </message>
+    <message>
+        <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
+        <translation>Se actualizan todas las bases de datos de este servidor. Detenga cualquier otro proceso que escriba en él.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot guide that.</source>
+        <translation>Rollcall no puede guiar ese proceso.</translation>
+    </message>
+    <message>
+        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball, its unpacked folder, or an image from docker save.</source>
+        <translation>La versión no contiene un bin/mattermost legible ({value}). Indique el tarball del fabricante, su carpeta extraída o una imagen de docker save.</translation>
+    </message>
+    <message>
+        <source>The image is incomplete or damaged. Pull it and save it again.</source>
+        <translation>La imagen está incompleta o dañada. Vuelva a descargarla y guardarla.</translation>
+    </message>
+    <message>
+        <source>The image has no /mattermost/bin/mattermost. Check which image was saved.</source>
+        <translation>La imagen no contiene /mattermost/bin/mattermost. Compruebe qué imagen se guardó.</translation>
+    </message>
+    <message>
+        <source>The file holds several images. Save only Mattermost&apos;s, with its tag.</source>
+        <translation>El archivo contiene varias imágenes. Guarde solo la de Mattermost, con su etiqueta.</translation>
+    </message>
+    <message>
+        <source>The image&apos;s layers are compressed. To read them, install the package {value}.</source>
+        <translation>Las capas de la imagen están comprimidas. Para leerlas, instale el paquete {value}.</translation>
+    </message>
+    <message>
+        <source>Fetching failed on {value}</source>
+        <translation>Falló la descarga desde {value}</translation>
+    </message>
+    <message>
+        <source>{value} asks for a password, which Rollcall cannot enter. Run the command there yourself, save its output to a file, and choose that file here.</source>
+        <translation>{value} pide una contraseña que Rollcall no puede introducir. Ejecute usted el comando allí, guarde la salida en un archivo y elija ese archivo aquí.</translation>
+    </message>
+    <message>
+        <source>The file could not be saved ({value}). Choose another folder for the copy.</source>
+        <translation>No se pudo guardar el archivo ({value}). Elija otra carpeta para la copia.</translation>
+    </message>
+    <message>
+        <source>They also lose whatever they write until the switch.</source>
+        <translation>También pierden todo lo que escriban hasta el cambio.</translation>
+    </message>
+    <message>
+        <source>Once the rollback is over or aborted, Rollcall offers to restore {path}.</source>
+        <translation>Cuando la reversión termine o se aborte, Rollcall ofrecerá restaurar {path}.</translation>
+    </message>
+    <message>
+        <source>If {from} does not work with this database, restore the dump from before the upgrade. Users then lose everything since.</source>
+        <translation>Si {from} no funciona con esta base de datos, restaure el volcado anterior a la actualización. En ese caso, los usuarios pierden todo lo posterior.</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover the next steps.</source>
+        <translation>Su autorización no cubre los pasos siguientes.</translation>
+    </message>
+    <message>
+        <source>Check the ssh login and the database&apos;s service in Setup. The user needs the group docker, or sudo without a password.</source>
+        <translation>Compruebe el acceso ssh y el servicio de la base de datos en la página Accesos. El usuario debe pertenecer al grupo docker o tener sudo sin contraseña.</translation>
+    </message>
+    <message>
+        <source>Check database.name and the server&apos;s service in the cluster file. In that container, psql must be able to log in as POSTGRES_USER without a password.</source>
+        <translation>Compruebe database.name y el servicio del servidor en el archivo del clúster. En ese contenedor, psql debe poder iniciar sesión como POSTGRES_USER sin contraseña.</translation>
+    </message>
+    <message>
+        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <translation>Una copia de seguridad dañada o incompatible se detecta antes de cambiar nada.</translation>
+    </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>Un disco lleno podría detener el servidor o su base de datos.</translation>
+    </message>
+    <message>
+        <source>Ask the server that Mattermost will reach.</source>
+        <translation>Consultar el servidor al que se conectará Mattermost.</translation>
+    </message>
+    <message>
+        <source>Back up to {backupFolder}</source>
+        <translation>Hacer una copia de seguridad en {backupFolder}</translation>
+    </message>
+    <message>
+        <source>Carry over the settings, the access rules and the right to create tables.</source>
+        <translation>Trasladar los ajustes, las reglas de acceso y el permiso para crear tablas.</translation>
+    </message>
+    <message>
+        <source>Check for python3, which merges the settings.</source>
+        <translation>Comprobar que está instalado python3, que combina los ajustes.</translation>
+    </message>
+    <message>
+        <source>Check that the Compose files take the image and the folder from .env.</source>
+        <translation>Comprobar que los archivos de Compose toman la imagen y la carpeta de .env.</translation>
+    </message>
+    <message>
+        <source>Check that the backup is from this machine.</source>
+        <translation>Comprobar que la copia de seguridad es de esta máquina.</translation>
+    </message>
+    <message>
+        <source>Check that the backup is not from a newer version.</source>
+        <translation>Comprobar que la copia de seguridad no es de una versión más reciente.</translation>
+    </message>
+    <message>
+        <source>Check that the configuration is kept in the same way.</source>
+        <translation>Comprobar que la configuración se guarda de la misma forma.</translation>
+    </message>
+    <message>
+        <source>Check that the database has not been changed again since.</source>
+        <translation>Comprobar que no se ha vuelto a cambiar de base de datos desde entonces.</translation>
+    </message>
+    <message>
+        <source>Check that the earlier data is still there.</source>
+        <translation>Comprobar que los datos anteriores siguen ahí.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of the uploads exists.</source>
+        <translation>Comprobar que existe la carpeta de los archivos subidos.</translation>
+    </message>
+    <message>
+        <source>Check that the server is the one in the plan.</source>
+        <translation>Comprobar que el servidor es el del plan.</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a copy.</source>
+        <translation>Comprobar que hay espacio para una copia.</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a second database.</source>
+        <translation>Comprobar que hay espacio para una segunda base de datos.</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>Comprobar que hay espacio en {backupFolder}</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server.</source>
+        <translation>Comprobar que es un servidor independiente.</translation>
+    </message>
+    <message>
+        <source>Check the backup</source>
+        <translation>Comprobar la copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Compare the size of the backup with the free room.</source>
+        <translation>Comparar el tamaño de la copia de seguridad con el espacio libre.</translation>
+    </message>
+    <message>
+        <source>Compare the size of the database with the free room.</source>
+        <translation>Comparar el tamaño de la base de datos con el espacio libre.</translation>
+    </message>
+    <message>
+        <source>Confirm where the files are</source>
+        <translation>Confirmar dónde están los archivos</translation>
+    </message>
+    <message>
+        <source>Copy every database and role.</source>
+        <translation>Copiar todas las bases de datos y los roles.</translation>
+    </message>
+    <message>
+        <source>Copy the Compose files and .env.</source>
+        <translation>Copiar los archivos de Compose y .env.</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <translation>Copiar los datos a PostgreSQL {pgTo} y comparar el número de filas de cada tabla</translation>
+    </message>
+    <message>
+        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <translation>Copiar los archivos. No es un error que alguno cambie mientras tanto.</translation>
+    </message>
+    <message>
+        <source>Copy with pg_upgrade, and count the rows before and after.</source>
+        <translation>Copiar con pg_upgrade y contar las filas antes y después.</translation>
+    </message>
+    <message>
+        <source>Count the rows in both.</source>
+        <translation>Contar las filas en ambos servidores.</translation>
+    </message>
+    <message>
+        <source>Count what users would lose.</source>
+        <translation>Contar lo que perderían los usuarios.</translation>
+    </message>
+    <message>
+        <source>Decide whether to switch to the backup</source>
+        <translation>Decidir si se cambia a la copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
+        <translation>Borrar la copia, que nadie ha usado. PostgreSQL {pgTo} sigue instalado.</translation>
+    </message>
+    <message>
+        <source>Delete the restored copy, which nobody has used.</source>
+        <translation>Borrar la copia restaurada, que nadie ha usado.</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup</source>
+        <translation>Borrar la copia de seguridad inacabada</translation>
+    </message>
+    <message>
+        <source>Delete the unused copy</source>
+        <translation>Borrar la copia sin usar</translation>
+    </message>
+    <message>
+        <source>End the container that made the copy.</source>
+        <translation>Detener el contenedor que hizo la copia.</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <translation>Todo vuelve al momento de la copia de seguridad, incluidas las ediciones, las eliminaciones y las contraseñas.</translation>
+    </message>
+    <message>
+        <source>Gather the statistics for fast queries.</source>
+        <translation>Recopilar las estadísticas para que las consultas sean rápidas.</translation>
+    </message>
+    <message>
+        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <translation>Obtener PostgreSQL {pgTo} y comprobar que hay espacio para una copia</translation>
+    </message>
+    <message>
+        <source>Give other roles the rights that they have now.</source>
+        <translation>Dar a los demás roles los permisos que tienen ahora.</translation>
+    </message>
+    <message>
+        <source>Give the new server the port of the old one.</source>
+        <translation>Asignar al servidor nuevo el puerto del anterior.</translation>
+    </message>
+    <message>
+        <source>Give the old server its port back, and start it.</source>
+        <translation>Devolver su puerto al servidor anterior e iniciarlo.</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom}</source>
+        <translation>Volver a PostgreSQL {pgFrom}</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom} and its data.</source>
+        <translation>Volver a PostgreSQL {pgFrom} y a sus datos.</translation>
+    </message>
+    <message>
+        <source>Go back to the time of the backup?</source>
+        <translation>¿Volver al momento de la copia de seguridad?</translation>
+    </message>
+    <message>
+        <source>Install the new version beside the old one.</source>
+        <translation>Instalar la nueva versión junto a la anterior.</translation>
+    </message>
+    <message>
+        <source>Is the configuration in {configFolder}, and are the uploads in {dataFolder}?</source>
+        <translation>¿Está la configuración en {configFolder} y los archivos subidos en {dataFolder}?</translation>
+    </message>
+    <message>
+        <source>It gets its name only now that it is complete. Copy it to another machine afterwards.</source>
+        <translation>Solo recibe su nombre ahora que está completa. Después, cópiela a otra máquina.</translation>
+    </message>
+    <message>
+        <source>Keep the backup as {backup}</source>
+        <translation>Guardar la copia de seguridad como {backup}</translation>
+    </message>
+    <message>
+        <source>Keep the settings that say where this server, its files and its database are.</source>
+        <translation>Conservar los ajustes que indican dónde están este servidor, sus archivos y su base de datos.</translation>
+    </message>
+    <message>
+        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <translation>Cargar el volcado en una base de datos nueva, con el mismo propietario que la actual.</translation>
+    </message>
+    <message>
+        <source>Make a folder that only you can read.</source>
+        <translation>Crear una carpeta que solo usted pueda leer.</translation>
+    </message>
+    <message>
+        <source>Move the present files aside, and the restored ones in.</source>
+        <translation>Apartar los archivos actuales y poner en su lugar los restaurados.</translation>
+    </message>
+    <message>
+        <source>Move the restored files aside, and the earlier ones back.</source>
+        <translation>Apartar los archivos restaurados y volver a poner los anteriores.</translation>
+    </message>
+    <message>
+        <source>Note it as the last backup of this installation.</source>
+        <translation>Registrarla como la última copia de seguridad de esta instalación.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
+        <translation>Pegue la salida del último comando. O confirme que todos los comandos terminaron bien.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
+        <translation>Pegue la salida de los dos últimos comandos. O confirme que ambos terminaron bien.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <translation>Pegue la salida. O confirme que el número de filas coincide en cada tabla.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
+        <translation>Pegue la salida. O confirme que la base de datos usa PostgreSQL {pgTo}.</translation>
+    </message>
+    <message>
+        <source>Point .env at the new image and the copy, and start the database.</source>
+        <translation>Apuntar .env a la nueva imagen y a la copia, e iniciar la base de datos.</translation>
+    </message>
+    <message>
+        <source>Pull the new image.</source>
+        <translation>Descargar la nueva imagen.</translation>
+    </message>
+    <message>
+        <source>Put the old lines back into .env, and start the database.</source>
+        <translation>Volver a poner las líneas anteriores en .env e iniciar la base de datos.</translation>
+    </message>
+    <message>
+        <source>Read each archive to its end.</source>
+        <translation>Leer cada archivo tar hasta el final.</translation>
+    </message>
+    <message>
+        <source>Read the whole dump.</source>
+        <translation>Leer el volcado completo.</translation>
+    </message>
+    <message>
+        <source>Restore it beside what is there</source>
+        <translation>Restaurar la copia junto a los datos actuales</translation>
+    </message>
+    <message>
+        <source>Restore {backup}</source>
+        <translation>Restaurar {backup}</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the usual folders.</source>
+        <translation>Rollcall no pudo leer este dato, así que los pasos usan las carpetas habituales.</translation>
+    </message>
+    <message>
+        <source>Start the new version beside the old one.</source>
+        <translation>Iniciar la nueva versión junto a la anterior.</translation>
+    </message>
+    <message>
+        <source>Stop the new server, and keep it from starting at boot.</source>
+        <translation>Detener el servidor nuevo e impedir que se inicie al arrancar.</translation>
+    </message>
+    <message>
+        <source>Swap the databases in one transaction.</source>
+        <translation>Intercambiar las bases de datos en una sola transacción.</translation>
+    </message>
+    <message>
+        <source>Switch back to the data from before the restore.</source>
+        <translation>Volver a los datos anteriores a la restauración.</translation>
+    </message>
+    <message>
+        <source>Switch back to the earlier data</source>
+        <translation>Volver a los datos anteriores</translation>
+    </message>
+    <message>
+        <source>Switch to PostgreSQL {pgTo}</source>
+        <translation>Cambiar a PostgreSQL {pgTo}</translation>
+    </message>
+    <message>
+        <source>Switch to the restored data, and keep what it replaces</source>
+        <translation>Cambiar a los datos restaurados y conservar los sustituidos</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
+        <translation>La copia se crea en {newDbFolder}. Los datos anteriores de {dbFolder} solo se leen.</translation>
+    </message>
+    <message>
+        <source>The last line counts what is not in the backup.</source>
+        <translation>La última línea indica cuánto falta en la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>La última línea es «The whole dump was read.»</translation>
+    </message>
+    <message>
+        <source>The last line is the version of PostgreSQL.</source>
+        <translation>La última línea es la versión de PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
+        <translation>Las líneas «The whole dump was read.» y «Every archive was read.»</translation>
+    </message>
+    <message>
+        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
+        <translation>El número de tablas y «Every table has the same number of rows.»</translation>
+    </message>
+    <message>
+        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
+        <translation>El servidor anterior se detiene. Sus datos permanecen en {dbFolder} hasta que usted los borre.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <translation>El cambio solo consiste en renombrar. La base de datos actual se conserva como {replacedDb}, y cada carpeta guarda sus archivos en .rollcall-before-{stamp}.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <translation>El cambio solo consiste en renombrar. La base de datos actual se conserva como {replacedDb}.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise restore the dump afterwards, which loses everything written since.</source>
+        <translation>La reversión no toca la base de datos. La versión anterior funciona con un esquema más nuevo si todas las notas lo indican, hasta la anterior versión de soporte extendido. Si no, restaure después el volcado, con lo que se pierde todo lo escrito desde entonces.</translation>
+    </message>
+    <message>
+        <source>Unpack each archive inside the folder that it is for.</source>
+        <translation>Extraer cada archivo tar dentro de la carpeta que le corresponde.</translation>
+    </message>
+    <message>
+        <source>Upgrade PostgreSQL from {pgFrom} to {pgTo}</source>
+        <translation>Actualizar PostgreSQL de {pgFrom} a {pgTo}</translation>
+    </message>
+    <message>
+        <source>Users can work again as soon as it is healthy.</source>
+        <translation>Los usuarios pueden volver a trabajar en cuanto el servidor funcione correctamente.</translation>
+    </message>
+    <message>
+        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <translation>Los usuarios siguen trabajando y sus datos aún no cambian.</translation>
+    </message>
+    <message>
+        <source>Users keep working. The files are copied after the database, so every post in the backup has its uploads.</source>
+        <translation>Los usuarios siguen trabajando. Los archivos se copian después de la base de datos, así que cada mensaje de la copia de seguridad tiene sus archivos subidos.</translation>
+    </message>
+    <message>
+        <source>Users keep working. Whatever would prevent the upgrade is found now.</source>
+        <translation>Los usuarios siguen trabajando. Lo que impediría la actualización se detecta ahora.</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the restore. It is kept in the database {restoredDb}.</source>
+        <translation>Los usuarios pierden lo que escribieron desde la restauración. Esos datos se conservan en la base de datos {restoredDb}.</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch to PostgreSQL {pgTo}. It is kept in {newDbFolder}.</source>
+        <translation>Los usuarios pierden lo que escribieron desde el cambio a PostgreSQL {pgTo}. Esos datos se conservan en {newDbFolder}.</translation>
+    </message>
+    <message>
+        <source>Verify every file.</source>
+        <translation>Verificar todos los archivos.</translation>
+    </message>
+    <message>
+        <source>Write the backup, and read it back</source>
+        <translation>Escribir la copia de seguridad y releerla</translation>
+    </message>
+    <message>
+        <source>Write the checksums, and name the folder.</source>
+        <translation>Escribir las sumas de comprobación y dar a la carpeta su nombre definitivo.</translation>
     </message>
 </context>
 <context>
@@ -21434,6 +22062,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Add these servers, unless you list them under other names. Check their ports.</source>
         <translation>Añada estos servidores, salvo que ya figuren con otros nombres. Compruebe sus puertos.</translation>
     </message>
+    <message>
+        <source>Reached the container of %1</source>
+        <translation>Se accedió al contenedor de %1</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Sin respuesta</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22544,6 +23180,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>New ve&amp;rsion:</source>
         <translation>N&amp;ueva versión:</translation>
+    </message>
+    <message>
+        <source>Folder on the hos&amp;t:</source>
+        <translation>Carpeta en el hos&amp;t:</translation>
+    </message>
+    <message>
+        <source>Folder or dump on the hos&amp;t:</source>
+        <translation>Carpeta o volcado en el hos&amp;t:</translation>
     </message>
 </context>
 <context>
@@ -25058,6 +25702,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>El grabador no puede leer el registro de acceso, que está en este equipo.</translation>
     </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
+        <translation>Hasta que actualice el grabador, este no leerá la base de datos en su contenedor.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderFetch</name>
@@ -26704,16 +27352,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Copia de &amp;seguridad:</translation>
     </message>
     <message>
-        <source>A file or folder written by pg_dump</source>
-        <translation>Un archivo o una carpeta de pg_dump</translation>
-    </message>
-    <message>
         <source>&amp;Release:</source>
         <translation>&amp;Versión:</translation>
-    </message>
-    <message>
-        <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation>El tarball de %1 del fabricante, o su carpeta</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
@@ -26754,6 +27394,82 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>&amp;Keep Running</source>
         <translation>&amp;Continuar</translation>
+    </message>
+    <message>
+        <source>Written by pg_dump, or by Rollcall&apos;s backup</source>
+        <translation>De pg_dump o de una copia de seguridad de Rollcall</translation>
+    </message>
+    <message>
+        <source>The tarball of %1, its folder, or a saved image</source>
+        <translation>El tarball de %1, su carpeta o una imagen guardada</translation>
+    </message>
+    <message>
+        <source>&amp;Fetch from Host…</source>
+        <translation>Descargar del &amp;host…</translation>
+    </message>
+    <message>
+        <source>Fetch from the host</source>
+        <translation>Descargar del host</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>&amp;Ejecutar</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>No incluido: ejecútelo usted en %1</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>En %1 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>The pulled image stays on the host.</source>
+        <translation>La imagen descargada se queda en el host.</translation>
+    </message>
+    <message>
+        <source>The dump reads the whole database, and holds your users&apos; data.</source>
+        <translation>El volcado lee toda la base de datos y contiene los datos de sus usuarios.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no ssh login for this. Add one in Setup, or run these commands yourself.</source>
+        <translation>Rollcall no tiene un acceso ssh para esto. Añada uno en la página Accesos o ejecute usted estos comandos.</translation>
+    </message>
+    <message>
+        <source>Run these commands? Their output is saved in %1, where only you can read it, and deleted when the trial&apos;s dialog closes.</source>
+        <translation>¿Ejecutar estos comandos? Su salida se guarda en %1, donde solo usted puede leerla, y se borra al cerrar el diálogo de la prueba.</translation>
+    </message>
+    <message>
+        <source>Fetching is done. Closing this dialog deletes the fetched files.</source>
+        <translation>La descarga ha terminado. Al cerrar este diálogo se borran los archivos descargados.</translation>
+    </message>
+    <message>
+        <source>Fetching the dump from %1: %2</source>
+        <translation>Descargando el volcado de %1: %2</translation>
+    </message>
+    <message>
+        <source>Fetching the image from %1: %2</source>
+        <translation>Descargando la imagen de %1: %2</translation>
+    </message>
+    <message>
+        <source>Stop fetching?</source>
+        <translation>¿Detener la descarga?</translation>
+    </message>
+    <message>
+        <source>The connection is closed, and the unfinished file is deleted.</source>
+        <translation>Se cierra la conexión y se borra el archivo incompleto.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop Fetching</source>
+        <translation>&amp;Detener descarga</translation>
+    </message>
+    <message>
+        <source>Fetching was stopped, and the unfinished file deleted.</source>
+        <translation>Se detuvo la descarga y se borró el archivo incompleto.</translation>
     </message>
 </context>
 <context>

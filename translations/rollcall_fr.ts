@@ -275,6 +275,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>Ceci est une démonstration à l’historique fictif. Provoquez une panne dans le menu Pannes, ou répétez une mise à niveau dans le Guide.</translation>
     </message>
+    <message>
+        <source>Mattermost 10 in Docker Compose</source>
+        <translation>Mattermost 10 sous Docker Compose</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1644,6 +1648,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Role</source>
         <translation>Rôle</translation>
     </message>
+    <message>
+        <source>expected a node with install.composeFiles</source>
+        <translation>un nœud avec install.composeFiles est attendu</translation>
+    </message>
+    <message>
+        <source>Service in Compose</source>
+        <translation>Service dans Compose</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2090,6 +2102,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
         <translation>Vérifiez le mot de passe, pg_hba.conf, et que la commande ci-dessus a été exécutée sur le primaire.</translation>
+    </message>
+    <message>
+        <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
+        <translation>Avec l’accès ssh du nœud, Rollcall lit cette base dans son conteneur. Ne remplissez ce formulaire que pour vous connecter plutôt à un port publié.</translation>
     </message>
 </context>
 <context>
@@ -3120,10 +3136,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Fichiers envoyés</translation>
     </message>
     <message>
-        <source>Not part of this backup. The upgrade does not touch them.</source>
-        <translation>Non inclus dans cette sauvegarde. La mise à niveau n’y touche pas.</translation>
-    </message>
-    <message>
         <source>What will happen</source>
         <translation>Ce qui va se passer</translation>
     </message>
@@ -3138,6 +3150,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Only the first %1 are listed.</source>
         <translation>La liste est limitée aux %1 premiers éléments.</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Dernière sauvegarde</translation>
+    </message>
+    <message>
+        <source>The upgrade neither touches them nor backs them up.</source>
+        <translation>La mise à niveau ne les modifie pas et ne les sauvegarde pas.</translation>
+    </message>
+    <message>
+        <source>Plan a Full Backup</source>
+        <translation>Planifier une sauvegarde complète</translation>
     </message>
 </context>
 <context>
@@ -3340,6 +3364,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Abort…</source>
         <translation>Abandonner…</translation>
+    </message>
+    <message>
+        <source>Switch to the backup</source>
+        <translation>Basculer sur la sauvegarde</translation>
     </message>
 </context>
 <context>
@@ -3653,6 +3681,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Not checked, because Rollcall could not see it</source>
         <translation>Non vérifié, car Rollcall ne pouvait pas le voir</translation>
     </message>
+    <message>
+        <source>Plan the Upgrade to PostgreSQL %1 First</source>
+        <translation>Planifier d’abord le passage à PostgreSQL %1</translation>
+    </message>
+    <message>
+        <source>Plan the Restore</source>
+        <translation>Planifier la restauration</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3807,6 +3843,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Ready: %1</source>
         <translation>Prêt&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Upgrade PostgreSQL</source>
+        <translation>Mettre à niveau PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Back up</source>
+        <translation>Sauvegarder</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>Restaurer une sauvegarde</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3944,6 +3992,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Collect logs and details, for a bundle</source>
         <translation>Collecter journaux et détails, pour un diagnostic</translation>
     </message>
+    <message>
+        <source>Read the status of the database, automatically</source>
+        <translation>Lire l’état de la base, automatiquement</translation>
+    </message>
 </context>
 <context>
     <name>HostsForm</name>
@@ -3998,6 +4050,34 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Only with Compose: full paths, with commas between them</source>
         <translation>Avec Compose seulement : chemins complets, séparés par des virgules</translation>
+    </message>
+    <message>
+        <source>Database service</source>
+        <translation>Service de la base</translation>
+    </message>
+    <message>
+        <source>Only with Compose: Rollcall looks for it</source>
+        <translation>Avec Compose seulement&#xa0;: Rollcall le cherche</translation>
+    </message>
+    <message>
+        <source>Container of nginx</source>
+        <translation>Conteneur nginx</translation>
+    </message>
+    <message>
+        <source>Only with Docker: Rollcall looks for it</source>
+        <translation>Avec Docker seulement&#xa0;: Rollcall le cherche</translation>
+    </message>
+    <message>
+        <source>Looking for containers…</source>
+        <translation>Recherche des conteneurs…</translation>
+    </message>
+    <message>
+        <source>Rollcall has found more, and changed the fields and commands above. Check them, and agree again.</source>
+        <translation>Rollcall a trouvé d’autres éléments et a modifié les champs et les commandes ci-dessus. Vérifiez-les, puis acceptez de nouveau.</translation>
+    </message>
+    <message>
+        <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
+        <translation>Le serveur tourne sous Docker&#xa0;: Rollcall a donc modifié les champs et les commandes ci-dessus. Vérifiez-les, puis acceptez de nouveau.</translation>
     </message>
 </context>
 <context>
@@ -5100,6 +5180,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Whether users reach the server</source>
         <translation>Si les utilisateurs atteignent le serveur</translation>
+    </message>
+    <message>
+        <source>Cannot be read: %1</source>
+        <translation>Lecture impossible&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Read in the container of %1, over ssh</source>
+        <translation>Lue dans le conteneur de %1, par ssh</translation>
     </message>
 </context>
 <context>
@@ -17173,10 +17261,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Le bac à sable ne peut pas lire la sauvegarde ou la version, même pour root. Lancez l’essai en tant que propriétaire des fichiers.</translation>
     </message>
     <message>
-        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation>La version ne contient pas de bin/mattermost lisible ({value}). Indiquez l’archive de l’éditeur ou son dossier extrait.</translation>
-    </message>
-    <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
         <translation>La version est compilée pour une autre architecture. Pour l’essai, téléchargez celle pour linux-{value}.</translation>
     </message>
@@ -18662,10 +18746,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>La bascule ne fait que renommer. L’ancien programme reste dans {stage}. Configuration, données, journaux et plugins ne sont pas touchés.</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
-        <translation>Le retour en arrière ne touche pas à la base. L’ancienne version fonctionne sur un schéma plus récent si chaque note l’indique, jusqu’à la précédente version à support étendu. Sinon, abandonnez, arrêtez Mattermost et restaurez le dump, ce qui perd tout ce qui a été écrit depuis.</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>Ce n’est terminé que lorsque Rollcall l’a vu sain et conforme au plan.</translation>
     </message>
@@ -19663,6 +19743,554 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>The run does not wait for these tasks. To do them in between, go step by step</source>
         <translation>L’exécution n’attend pas ces tâches. Pour les faire en cours de route, procédez étape par étape</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is over a week old: {time} UTC, in {folder}</source>
+        <translation>la dernière sauvegarde faite par Rollcall a plus d’une semaine&#xa0;: {time} UTC, dans {folder}</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is from {time} UTC, in {folder}</source>
+        <translation>la dernière sauvegarde faite par Rollcall date du {time} UTC et se trouve dans {folder}</translation>
+    </message>
+    <message>
+        <source>Make a new one with the guide, unless another tool backs up this site.</source>
+        <translation>Faites-en une nouvelle avec le guide, sauf si un autre outil sauvegarde ce site.</translation>
+    </message>
+    <message>
+        <source>No line of this output counts what is not in the backup.</source>
+        <translation>Aucune ligne de cette sortie ne donne le décompte de ce qui manque dans la sauvegarde.</translation>
+    </message>
+    <message>
+        <source>It is unknown how much users lose: the databases could not be compared.</source>
+        <translation>On ignore ce que perdent les utilisateurs&#xa0;: les bases n’ont pas pu être comparées.</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
+        <translation>Les utilisateurs perdent ce qui n’est pas dans la sauvegarde. Pour l’instant, messages&#xa0;: {posts}, fichiers envoyés&#xa0;: {files}, comptes&#xa0;: {accounts}.</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here.</source>
+        <translation>C’est le temps que ces étapes ont pris ici la dernière fois.</translation>
+    </message>
+    <message>
+        <source>A backup leaves nothing to undo.</source>
+        <translation>Une sauvegarde ne laisse rien à annuler.</translation>
+    </message>
+    <message>
+        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <translation>Les données actuelles sont conservées, ce qui permet un retour arrière. Les utilisateurs perdent alors ce qu’ils ont écrit après la bascule.</translation>
+    </message>
+    <message>
+        <source>While the data is copied</source>
+        <translation>Pendant la copie des données</translation>
+    </message>
+    <message>
+        <source>These steps are for PostgreSQL, and this site uses MySQL.</source>
+        <translation>Ces étapes sont prévues pour PostgreSQL, or ce site utilise MySQL.</translation>
+    </message>
+    <message>
+        <source>The database is managed by a provider or an operator, and these steps need a shell on its host. Use that service&apos;s own backups and upgrades.</source>
+        <translation>La base est gérée par un fournisseur ou un opérateur, or ces étapes nécessitent un shell sur son hôte. Utilisez les sauvegardes et les mises à niveau de ce service.</translation>
+    </message>
+    <message>
+        <source>These steps are for a tarball, a package or Compose. If Compose runs this container, set install.composeFiles in the cluster file.</source>
+        <translation>Ces étapes sont prévues pour une archive tar, un paquet ou Compose. Si Compose gère ce conteneur, définissez install.composeFiles dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>Patroni manages this database, and would undo such a change. Follow Patroni&apos;s own steps for a major upgrade.</source>
+        <translation>Patroni gère cette base et annulerait une telle modification. Suivez la procédure de Patroni pour une mise à niveau majeure.</translation>
+    </message>
+    <message>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <translation>Cette base a des réplicas, qui ne peuvent pas suivre une nouvelle version majeure. Mettez l’ensemble à niveau à la main, ou retirez d’abord les réplicas.</translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
+        <translation>Rollcall ne sait pas quelle version de PostgreSQL tourne. Donnez-lui un accès ssh au serveur ou un accès à la base.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
+        <translation>PostgreSQL {from} est en service&#xa0;: il n’y a donc pas de mise à niveau vers {to}.</translation>
+    </message>
+    <message>
+        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <translation>À partir de la version 18, l’image PostgreSQL nécessite un montage différent dans le fichier Compose. Choisissez la 17.</translation>
+    </message>
+    <message>
+        <source>Name the backup: its folder on the host, or a dump.</source>
+        <translation>Indiquez la sauvegarde&#xa0;: son dossier sur l’hôte, ou un dump.</translation>
+    </message>
+    <message>
+        <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
+        <translation>La sauvegarde se trouverait dans un dossier qu’elle copie. Choisissez un autre dossier.</translation>
+    </message>
+    <message>
+        <source>A backup on the same disk or machine is not enough. Copy its folder to another machine. It holds passwords and all messages, unencrypted.</source>
+        <translation>Une sauvegarde sur le même disque ou la même machine ne suffit pas. Copiez son dossier sur une autre machine. Elle contient des mots de passe et tous les messages, non chiffrés.</translation>
+    </message>
+    <message>
+        <source>The backup has the database, the configuration, the uploads and the plugins. It leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>La sauvegarde contient la base, la configuration, les fichiers envoyés et les plugins. Elle exclut le programme, son unité, les journaux, les index de recherche, ainsi que la configuration et les certificats du proxy.</translation>
+    </message>
+    <message>
+        <source>The uploads are in S3 or another object store, and are not in this backup. Back them up there. It also leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>Les fichiers envoyés sont dans S3 ou un autre stockage objet, et ne font pas partie de cette sauvegarde. Sauvegardez-les sur place. Sont aussi exclus le programme, son unité, les journaux, les index de recherche, ainsi que la configuration et les certificats du proxy.</translation>
+    </message>
+    <message>
+        <source>The dump stays on the database&apos;s host, in a folder of the same name. A restore needs both folders.</source>
+        <translation>Le dump reste sur l’hôte de la base, dans un dossier du même nom. Une restauration nécessite les deux dossiers.</translation>
+    </message>
+    <message>
+        <source>Only the database is restored. Uploads, plugins and the configuration stay as they are.</source>
+        <translation>Seule la base est restaurée. Les fichiers envoyés, les plugins et la configuration restent inchangés.</translation>
+    </message>
+    <message>
+        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>La base, les fichiers envoyés, les plugins et les paramètres reviennent à l’état de la sauvegarde. Ce serveur garde son adresse, ses dossiers et sa connexion à la base.</translation>
+    </message>
+    <message>
+        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
+        <translation>La base et les fichiers envoyés reviennent à l’état de la sauvegarde. Les nœuds gardent leurs fichiers de configuration.</translation>
+    </message>
+    <message>
+        <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
+        <translation>Toutes les bases de ce serveur sont mises à niveau. Arrêtez tout autre programme qui y écrit.</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot guide that.</source>
+        <translation>Rollcall ne peut pas guider cette opération.</translation>
+    </message>
+    <message>
+        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball, its unpacked folder, or an image from docker save.</source>
+        <translation>La version ne contient pas de bin/mattermost lisible ({value}). Indiquez l’archive de l’éditeur, son dossier extrait ou une image issue de docker save.</translation>
+    </message>
+    <message>
+        <source>The image is incomplete or damaged. Pull it and save it again.</source>
+        <translation>L’image est incomplète ou endommagée. Téléchargez-la et enregistrez-la de nouveau.</translation>
+    </message>
+    <message>
+        <source>The image has no /mattermost/bin/mattermost. Check which image was saved.</source>
+        <translation>L’image ne contient pas /mattermost/bin/mattermost. Vérifiez quelle image a été enregistrée.</translation>
+    </message>
+    <message>
+        <source>The file holds several images. Save only Mattermost&apos;s, with its tag.</source>
+        <translation>Le fichier contient plusieurs images. N’enregistrez que celle de Mattermost, avec son tag.</translation>
+    </message>
+    <message>
+        <source>The image&apos;s layers are compressed. To read them, install the package {value}.</source>
+        <translation>Les couches de l’image sont compressées. Pour les lire, installez le paquet {value}.</translation>
+    </message>
+    <message>
+        <source>Fetching failed on {value}</source>
+        <translation>Échec de la récupération sur {value}</translation>
+    </message>
+    <message>
+        <source>{value} asks for a password, which Rollcall cannot enter. Run the command there yourself, save its output to a file, and choose that file here.</source>
+        <translation>{value} demande un mot de passe, que Rollcall ne peut pas saisir. Exécutez-y la commande vous-même, enregistrez sa sortie dans un fichier, puis choisissez ce fichier ici.</translation>
+    </message>
+    <message>
+        <source>The file could not be saved ({value}). Choose another folder for the copy.</source>
+        <translation>Impossible d’enregistrer le fichier ({value}). Choisissez un autre dossier pour la copie.</translation>
+    </message>
+    <message>
+        <source>They also lose whatever they write until the switch.</source>
+        <translation>Ils perdent aussi tout ce qu’ils écrivent d’ici la bascule.</translation>
+    </message>
+    <message>
+        <source>Once the rollback is over or aborted, Rollcall offers to restore {path}.</source>
+        <translation>Une fois le retour arrière terminé ou abandonné, Rollcall propose de restaurer {path}.</translation>
+    </message>
+    <message>
+        <source>If {from} does not work with this database, restore the dump from before the upgrade. Users then lose everything since.</source>
+        <translation>Si {from} ne fonctionne pas avec cette base, restaurez le dump d’avant la mise à niveau. Les utilisateurs perdent alors tout ce qui a été écrit depuis.</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover the next steps.</source>
+        <translation>Votre accord ne couvre pas les étapes suivantes.</translation>
+    </message>
+    <message>
+        <source>Check the ssh login and the database&apos;s service in Setup. The user needs the group docker, or sudo without a password.</source>
+        <translation>Vérifiez l’accès ssh et le service de la base sur la page Accès. L’utilisateur doit appartenir au groupe docker ou disposer de sudo sans mot de passe.</translation>
+    </message>
+    <message>
+        <source>Check database.name and the server&apos;s service in the cluster file. In that container, psql must be able to log in as POSTGRES_USER without a password.</source>
+        <translation>Vérifiez database.name et le service du serveur dans le fichier de cluster. Dans ce conteneur, psql doit pouvoir se connecter en tant que POSTGRES_USER sans mot de passe.</translation>
+    </message>
+    <message>
+        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <translation>Une sauvegarde endommagée ou incompatible est détectée avant toute modification.</translation>
+    </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>Un disque plein pourrait arrêter le serveur ou sa base.</translation>
+    </message>
+    <message>
+        <source>Ask the server that Mattermost will reach.</source>
+        <translation>Interroger le serveur auquel Mattermost se connectera.</translation>
+    </message>
+    <message>
+        <source>Back up to {backupFolder}</source>
+        <translation>Sauvegarder dans {backupFolder}</translation>
+    </message>
+    <message>
+        <source>Carry over the settings, the access rules and the right to create tables.</source>
+        <translation>Reprendre les paramètres, les règles d’accès et le droit de créer des tables.</translation>
+    </message>
+    <message>
+        <source>Check for python3, which merges the settings.</source>
+        <translation>Vérifier la présence de python3, qui fusionne les paramètres.</translation>
+    </message>
+    <message>
+        <source>Check that the Compose files take the image and the folder from .env.</source>
+        <translation>Vérifier que les fichiers Compose lisent l’image et le dossier dans .env.</translation>
+    </message>
+    <message>
+        <source>Check that the backup is from this machine.</source>
+        <translation>Vérifier que la sauvegarde provient de cette machine.</translation>
+    </message>
+    <message>
+        <source>Check that the backup is not from a newer version.</source>
+        <translation>Vérifier que la sauvegarde ne provient pas d’une version plus récente.</translation>
+    </message>
+    <message>
+        <source>Check that the configuration is kept in the same way.</source>
+        <translation>Vérifier que la configuration est stockée de la même façon.</translation>
+    </message>
+    <message>
+        <source>Check that the database has not been changed again since.</source>
+        <translation>Vérifier qu’il n’y a pas eu d’autre bascule de la base depuis.</translation>
+    </message>
+    <message>
+        <source>Check that the earlier data is still there.</source>
+        <translation>Vérifier que les données précédentes sont toujours là.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of the uploads exists.</source>
+        <translation>Vérifier que le dossier des fichiers envoyés existe.</translation>
+    </message>
+    <message>
+        <source>Check that the server is the one in the plan.</source>
+        <translation>Vérifier que le serveur est bien celui du plan.</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a copy.</source>
+        <translation>Vérifier qu’il y a de la place pour une copie.</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a second database.</source>
+        <translation>Vérifier qu’il y a de la place pour une seconde base.</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>Vérifier qu’il y a de la place dans {backupFolder}</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server.</source>
+        <translation>Vérifier qu’il s’agit d’un serveur autonome.</translation>
+    </message>
+    <message>
+        <source>Check the backup</source>
+        <translation>Vérifier la sauvegarde</translation>
+    </message>
+    <message>
+        <source>Compare the size of the backup with the free room.</source>
+        <translation>Comparer la taille de la sauvegarde à l’espace libre.</translation>
+    </message>
+    <message>
+        <source>Compare the size of the database with the free room.</source>
+        <translation>Comparer la taille de la base à l’espace libre.</translation>
+    </message>
+    <message>
+        <source>Confirm where the files are</source>
+        <translation>Confirmer l’emplacement des fichiers</translation>
+    </message>
+    <message>
+        <source>Copy every database and role.</source>
+        <translation>Copier toutes les bases et tous les rôles.</translation>
+    </message>
+    <message>
+        <source>Copy the Compose files and .env.</source>
+        <translation>Copier les fichiers Compose et .env.</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <translation>Copier les données vers PostgreSQL {pgTo} et comparer le nombre de lignes de chaque table</translation>
+    </message>
+    <message>
+        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <translation>Copier les fichiers. Si certains changent entre-temps, ce n’est pas une erreur.</translation>
+    </message>
+    <message>
+        <source>Copy with pg_upgrade, and count the rows before and after.</source>
+        <translation>Copier avec pg_upgrade, et compter les lignes avant et après.</translation>
+    </message>
+    <message>
+        <source>Count the rows in both.</source>
+        <translation>Compter les lignes sur les deux serveurs.</translation>
+    </message>
+    <message>
+        <source>Count what users would lose.</source>
+        <translation>Compter ce que perdraient les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Decide whether to switch to the backup</source>
+        <translation>Décider de basculer ou non sur la sauvegarde</translation>
+    </message>
+    <message>
+        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
+        <translation>Supprimer la copie, que personne n’a utilisée. PostgreSQL {pgTo} reste installé.</translation>
+    </message>
+    <message>
+        <source>Delete the restored copy, which nobody has used.</source>
+        <translation>Supprimer la copie restaurée, que personne n’a utilisée.</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup</source>
+        <translation>Supprimer la sauvegarde inachevée</translation>
+    </message>
+    <message>
+        <source>Delete the unused copy</source>
+        <translation>Supprimer la copie inutilisée</translation>
+    </message>
+    <message>
+        <source>End the container that made the copy.</source>
+        <translation>Arrêter le conteneur qui a fait la copie.</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <translation>Tout revient à l’état de la sauvegarde, y compris les modifications, les suppressions et les mots de passe.</translation>
+    </message>
+    <message>
+        <source>Gather the statistics for fast queries.</source>
+        <translation>Collecter les statistiques pour des requêtes rapides.</translation>
+    </message>
+    <message>
+        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <translation>Obtenir PostgreSQL {pgTo} et vérifier la place pour une copie</translation>
+    </message>
+    <message>
+        <source>Give other roles the rights that they have now.</source>
+        <translation>Donner aux autres rôles leurs droits actuels.</translation>
+    </message>
+    <message>
+        <source>Give the new server the port of the old one.</source>
+        <translation>Attribuer au nouveau serveur le port de l’ancien.</translation>
+    </message>
+    <message>
+        <source>Give the old server its port back, and start it.</source>
+        <translation>Rendre son port à l’ancien serveur et le démarrer.</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom}</source>
+        <translation>Revenir à PostgreSQL {pgFrom}</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom} and its data.</source>
+        <translation>Revenir à PostgreSQL {pgFrom} et à ses données.</translation>
+    </message>
+    <message>
+        <source>Go back to the time of the backup?</source>
+        <translation>Revenir à l’état de la sauvegarde&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Install the new version beside the old one.</source>
+        <translation>Installer la nouvelle version à côté de l’ancienne.</translation>
+    </message>
+    <message>
+        <source>Is the configuration in {configFolder}, and are the uploads in {dataFolder}?</source>
+        <translation>La configuration est-elle dans {configFolder}, et les fichiers envoyés dans {dataFolder}&#xa0;?</translation>
+    </message>
+    <message>
+        <source>It gets its name only now that it is complete. Copy it to another machine afterwards.</source>
+        <translation>Elle ne reçoit son nom qu’une fois complète. Copiez-la ensuite sur une autre machine.</translation>
+    </message>
+    <message>
+        <source>Keep the backup as {backup}</source>
+        <translation>Conserver la sauvegarde sous {backup}</translation>
+    </message>
+    <message>
+        <source>Keep the settings that say where this server, its files and its database are.</source>
+        <translation>Garder les paramètres qui indiquent où se trouvent ce serveur, ses fichiers et sa base.</translation>
+    </message>
+    <message>
+        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <translation>Charger le dump dans une nouvelle base, avec le même propriétaire que l’actuelle.</translation>
+    </message>
+    <message>
+        <source>Make a folder that only you can read.</source>
+        <translation>Créer un dossier lisible par vous uniquement.</translation>
+    </message>
+    <message>
+        <source>Move the present files aside, and the restored ones in.</source>
+        <translation>Mettre de côté les fichiers actuels et les remplacer par les fichiers restaurés.</translation>
+    </message>
+    <message>
+        <source>Move the restored files aside, and the earlier ones back.</source>
+        <translation>Mettre de côté les fichiers restaurés et remettre les précédents.</translation>
+    </message>
+    <message>
+        <source>Note it as the last backup of this installation.</source>
+        <translation>La noter comme dernière sauvegarde de cette installation.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
+        <translation>Collez la sortie de la dernière commande. Ou confirmez que toutes les commandes ont réussi.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
+        <translation>Collez la sortie des deux dernières commandes. Ou confirmez que les deux ont réussi.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <translation>Collez la sortie. Ou confirmez que le nombre de lignes concorde pour chaque table.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
+        <translation>Collez la sortie. Ou confirmez que la base tourne sous PostgreSQL {pgTo}.</translation>
+    </message>
+    <message>
+        <source>Point .env at the new image and the copy, and start the database.</source>
+        <translation>Faire pointer .env vers la nouvelle image et la copie, puis démarrer la base.</translation>
+    </message>
+    <message>
+        <source>Pull the new image.</source>
+        <translation>Télécharger la nouvelle image.</translation>
+    </message>
+    <message>
+        <source>Put the old lines back into .env, and start the database.</source>
+        <translation>Remettre les anciennes lignes dans .env, puis démarrer la base.</translation>
+    </message>
+    <message>
+        <source>Read each archive to its end.</source>
+        <translation>Lire chaque archive jusqu’au bout.</translation>
+    </message>
+    <message>
+        <source>Read the whole dump.</source>
+        <translation>Lire le dump en entier.</translation>
+    </message>
+    <message>
+        <source>Restore it beside what is there</source>
+        <translation>Restaurer la sauvegarde à côté des données actuelles</translation>
+    </message>
+    <message>
+        <source>Restore {backup}</source>
+        <translation>Restaurer {backup}</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the usual folders.</source>
+        <translation>Rollcall n’a pas pu lire cette information&#xa0;: les étapes utilisent donc les dossiers habituels.</translation>
+    </message>
+    <message>
+        <source>Start the new version beside the old one.</source>
+        <translation>Démarrer la nouvelle version à côté de l’ancienne.</translation>
+    </message>
+    <message>
+        <source>Stop the new server, and keep it from starting at boot.</source>
+        <translation>Arrêter le nouveau serveur et désactiver son lancement au démarrage.</translation>
+    </message>
+    <message>
+        <source>Swap the databases in one transaction.</source>
+        <translation>Permuter les bases en une seule transaction.</translation>
+    </message>
+    <message>
+        <source>Switch back to the data from before the restore.</source>
+        <translation>Rebasculer sur les données d’avant la restauration.</translation>
+    </message>
+    <message>
+        <source>Switch back to the earlier data</source>
+        <translation>Rebasculer sur les données précédentes</translation>
+    </message>
+    <message>
+        <source>Switch to PostgreSQL {pgTo}</source>
+        <translation>Basculer sur PostgreSQL {pgTo}</translation>
+    </message>
+    <message>
+        <source>Switch to the restored data, and keep what it replaces</source>
+        <translation>Basculer sur les données restaurées et conserver celles qu’elles remplacent</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
+        <translation>La copie est créée dans {newDbFolder}. Les anciennes données de {dbFolder} sont seulement lues.</translation>
+    </message>
+    <message>
+        <source>The last line counts what is not in the backup.</source>
+        <translation>La dernière ligne donne le décompte de ce qui manque dans la sauvegarde.</translation>
+    </message>
+    <message>
+        <source>The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>La dernière ligne est «&#xa0;The whole dump was read.&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The last line is the version of PostgreSQL.</source>
+        <translation>La dernière ligne est la version de PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
+        <translation>Les lignes «&#xa0;The whole dump was read.&#xa0;» et «&#xa0;Every archive was read.&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
+        <translation>Le nombre de tables, puis «&#xa0;Every table has the same number of rows.&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
+        <translation>L’ancien serveur s’arrête. Ses données restent dans {dbFolder} jusqu’à ce que vous les supprimiez.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <translation>La bascule ne fait que renommer. La base actuelle est conservée sous le nom {replacedDb}, et chaque dossier garde ses fichiers dans .rollcall-before-{stamp}.</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <translation>La bascule ne fait que renommer. La base actuelle est conservée sous le nom {replacedDb}.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise restore the dump afterwards, which loses everything written since.</source>
+        <translation>Le retour en arrière ne touche pas à la base. L’ancienne version fonctionne sur un schéma plus récent si chaque note l’indique, jusqu’à la précédente version à support étendu. Sinon, restaurez ensuite le dump, ce qui fait perdre tout ce qui a été écrit depuis.</translation>
+    </message>
+    <message>
+        <source>Unpack each archive inside the folder that it is for.</source>
+        <translation>Extraire chaque archive dans le dossier correspondant.</translation>
+    </message>
+    <message>
+        <source>Upgrade PostgreSQL from {pgFrom} to {pgTo}</source>
+        <translation>Mettre à niveau PostgreSQL de {pgFrom} vers {pgTo}</translation>
+    </message>
+    <message>
+        <source>Users can work again as soon as it is healthy.</source>
+        <translation>Les utilisateurs peuvent reprendre le travail dès que le serveur est opérationnel.</translation>
+    </message>
+    <message>
+        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <translation>Les utilisateurs continuent de travailler, et leurs données ne changent pas encore.</translation>
+    </message>
+    <message>
+        <source>Users keep working. The files are copied after the database, so every post in the backup has its uploads.</source>
+        <translation>Les utilisateurs continuent de travailler. Les fichiers sont copiés après la base, pour que chaque message de la sauvegarde ait ses fichiers joints.</translation>
+    </message>
+    <message>
+        <source>Users keep working. Whatever would prevent the upgrade is found now.</source>
+        <translation>Les utilisateurs continuent de travailler. Tout ce qui empêcherait la mise à niveau est détecté dès maintenant.</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the restore. It is kept in the database {restoredDb}.</source>
+        <translation>Les utilisateurs perdent ce qu’ils ont écrit depuis la restauration. Ces données sont conservées dans la base {restoredDb}.</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch to PostgreSQL {pgTo}. It is kept in {newDbFolder}.</source>
+        <translation>Les utilisateurs perdent ce qu’ils ont écrit depuis la bascule sur PostgreSQL {pgTo}. Ces données sont conservées dans {newDbFolder}.</translation>
+    </message>
+    <message>
+        <source>Verify every file.</source>
+        <translation>Vérifier chaque fichier.</translation>
+    </message>
+    <message>
+        <source>Write the backup, and read it back</source>
+        <translation>Écrire la sauvegarde et la relire</translation>
+    </message>
+    <message>
+        <source>Write the checksums, and name the folder.</source>
+        <translation>Écrire les sommes de contrôle et donner au dossier son nom définitif.</translation>
     </message>
 </context>
 <context>
@@ -21434,6 +22062,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Add these servers, unless you list them under other names. Check their ports.</source>
         <translation>Ajoutez ces serveurs, sauf s’ils figurent déjà sous d’autres noms. Vérifiez leurs ports.</translation>
     </message>
+    <message>
+        <source>Reached the container of %1</source>
+        <translation>Conteneur de %1 joint</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Pas de réponse</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22544,6 +23180,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>New ve&amp;rsion:</source>
         <translation>Nouvelle &amp;version&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Folder on the hos&amp;t:</source>
+        <translation>Dossier sur l’hô&amp;te&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Folder or dump on the hos&amp;t:</source>
+        <translation>Dossier ou dump sur l’hô&amp;te&#xa0;:</translation>
     </message>
 </context>
 <context>
@@ -25058,6 +25702,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>L’enregistreur ne peut pas lire le journal d’accès, qui est sur cet ordinateur.</translation>
     </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
+        <translation>Tant que vous n’avez pas mis à niveau l’enregistreur, il ne lit pas la base dans son conteneur.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderFetch</name>
@@ -26704,16 +27352,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>&amp;Sauvegarde&#xa0;:</translation>
     </message>
     <message>
-        <source>A file or folder written by pg_dump</source>
-        <translation>Un fichier ou un dossier de pg_dump</translation>
-    </message>
-    <message>
         <source>&amp;Release:</source>
         <translation>&amp;Version&#xa0;:</translation>
-    </message>
-    <message>
-        <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation>L’archive %1 de l’éditeur, ou son dossier</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
@@ -26754,6 +27394,82 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>&amp;Keep Running</source>
         <translation>&amp;Continuer</translation>
+    </message>
+    <message>
+        <source>Written by pg_dump, or by Rollcall&apos;s backup</source>
+        <translation>Issue de pg_dump ou d’une sauvegarde Rollcall</translation>
+    </message>
+    <message>
+        <source>The tarball of %1, its folder, or a saved image</source>
+        <translation>L’archive de %1, son dossier ou une image enregistrée</translation>
+    </message>
+    <message>
+        <source>&amp;Fetch from Host…</source>
+        <translation>&amp;Récupérer depuis l’hôte…</translation>
+    </message>
+    <message>
+        <source>Fetch from the host</source>
+        <translation>Récupérer depuis l’hôte</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>&amp;Exécuter</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>Non inclus&#xa0;: à exécuter vous-même sur %1</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>Sur %1 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>The pulled image stays on the host.</source>
+        <translation>L’image téléchargée reste sur l’hôte.</translation>
+    </message>
+    <message>
+        <source>The dump reads the whole database, and holds your users&apos; data.</source>
+        <translation>Le dump lit toute la base et contient les données de vos utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no ssh login for this. Add one in Setup, or run these commands yourself.</source>
+        <translation>Rollcall n’a pas d’accès ssh pour cela. Ajoutez-en un sur la page Accès, ou exécutez ces commandes vous-même.</translation>
+    </message>
+    <message>
+        <source>Run these commands? Their output is saved in %1, where only you can read it, and deleted when the trial&apos;s dialog closes.</source>
+        <translation>Exécuter ces commandes&#xa0;? Leur sortie est enregistrée dans %1, lisible par vous uniquement, puis supprimée à la fermeture de la fenêtre de l’essai.</translation>
+    </message>
+    <message>
+        <source>Fetching is done. Closing this dialog deletes the fetched files.</source>
+        <translation>La récupération est terminée. Fermer cette fenêtre supprime les fichiers récupérés.</translation>
+    </message>
+    <message>
+        <source>Fetching the dump from %1: %2</source>
+        <translation>Récupération du dump depuis %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Fetching the image from %1: %2</source>
+        <translation>Récupération de l’image depuis %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Stop fetching?</source>
+        <translation>Arrêter la récupération&#xa0;?</translation>
+    </message>
+    <message>
+        <source>The connection is closed, and the unfinished file is deleted.</source>
+        <translation>La connexion sera fermée et le fichier inachevé supprimé.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop Fetching</source>
+        <translation>&amp;Arrêter la récupération</translation>
+    </message>
+    <message>
+        <source>Fetching was stopped, and the unfinished file deleted.</source>
+        <translation>La récupération a été arrêtée et le fichier inachevé supprimé.</translation>
     </message>
 </context>
 <context>

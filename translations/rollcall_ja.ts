@@ -275,6 +275,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
         <translation>これは架空の履歴を使ったデモです。「障害」メニューで障害を起こしたり、ガイドでアップグレードを練習したりできます。</translation>
     </message>
+    <message>
+        <source>Mattermost 10 in Docker Compose</source>
+        <translation>Docker Compose 上の Mattermost 10</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1640,6 +1644,14 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Role</source>
         <translation>ロール</translation>
     </message>
+    <message>
+        <source>expected a node with install.composeFiles</source>
+        <translation>install.composeFiles を持つノードが必要です</translation>
+    </message>
+    <message>
+        <source>Service in Compose</source>
+        <translation>Compose のサービス</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2086,6 +2098,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
         <translation>パスワードと pg_hba.conf、および上のコマンドをプライマリで実行したことを確認してください。</translation>
+    </message>
+    <message>
+        <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
+        <translation>Rollcall はノードの ssh ログインを使い、コンテナー内でこのデータベースを読み取ります。代わりに公開ポートへ接続する場合のみ、このフォームに入力してください。</translation>
     </message>
 </context>
 <context>
@@ -3116,10 +3132,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>アップロードファイル</translation>
     </message>
     <message>
-        <source>Not part of this backup. The upgrade does not touch them.</source>
-        <translation>このバックアップには含まれません。アップグレードでは変更されません。</translation>
-    </message>
-    <message>
         <source>What will happen</source>
         <translation>これから行うこと</translation>
     </message>
@@ -3134,6 +3146,18 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Only the first %1 are listed.</source>
         <translation>最初の %1 件のみ表示しています。</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>前回のバックアップ</translation>
+    </message>
+    <message>
+        <source>The upgrade neither touches them nor backs them up.</source>
+        <translation>アップグレードでは変更もバックアップもされません。</translation>
+    </message>
+    <message>
+        <source>Plan a Full Backup</source>
+        <translation>フルバックアップを計画</translation>
     </message>
 </context>
 <context>
@@ -3336,6 +3360,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Abort…</source>
         <translation>手順を中止…</translation>
+    </message>
+    <message>
+        <source>Switch to the backup</source>
+        <translation>バックアップに切り替える</translation>
     </message>
 </context>
 <context>
@@ -3646,6 +3674,14 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Not checked, because Rollcall could not see it</source>
         <translation>Rollcallから見えなかったため未確認</translation>
     </message>
+    <message>
+        <source>Plan the Upgrade to PostgreSQL %1 First</source>
+        <translation>先に PostgreSQL %1 へのアップグレードを計画</translation>
+    </message>
+    <message>
+        <source>Plan the Restore</source>
+        <translation>復元を計画</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3800,6 +3836,18 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Ready: %1</source>
         <translation>準備完了: %1</translation>
     </message>
+    <message>
+        <source>Upgrade PostgreSQL</source>
+        <translation>PostgreSQL のアップグレード</translation>
+    </message>
+    <message>
+        <source>Back up</source>
+        <translation>バックアップ</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>バックアップの復元</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3934,6 +3982,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Collect logs and details, for a bundle</source>
         <translation>ログと詳細を収集する（バンドル用）</translation>
     </message>
+    <message>
+        <source>Read the status of the database, automatically</source>
+        <translation>データベースの状態を読む（自動）</translation>
+    </message>
 </context>
 <context>
     <name>HostsForm</name>
@@ -3988,6 +4040,34 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Only with Compose: full paths, with commas between them</source>
         <translation>Composeのみ: フルパス（カンマ区切り）</translation>
+    </message>
+    <message>
+        <source>Database service</source>
+        <translation>データベースのサービス</translation>
+    </message>
+    <message>
+        <source>Only with Compose: Rollcall looks for it</source>
+        <translation>Composeのみ: Rollcallが探します</translation>
+    </message>
+    <message>
+        <source>Container of nginx</source>
+        <translation>nginx のコンテナー</translation>
+    </message>
+    <message>
+        <source>Only with Docker: Rollcall looks for it</source>
+        <translation>Dockerのみ: Rollcallが探します</translation>
+    </message>
+    <message>
+        <source>Looking for containers…</source>
+        <translation>コンテナーを検索中…</translation>
+    </message>
+    <message>
+        <source>Rollcall has found more, and changed the fields and commands above. Check them, and agree again.</source>
+        <translation>新たな情報が見つかったため、上の項目とコマンドを変更しました。確認して、もう一度同意してください。</translation>
+    </message>
+    <message>
+        <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
+        <translation>サーバーが Docker で動作しているため、上の項目とコマンドを変更しました。確認して、もう一度同意してください。</translation>
     </message>
 </context>
 <context>
@@ -5082,6 +5162,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Whether users reach the server</source>
         <translation>ユーザーがサーバーに到達できるか</translation>
+    </message>
+    <message>
+        <source>Cannot be read: %1</source>
+        <translation>読み取れません: %1</translation>
+    </message>
+    <message>
+        <source>Read in the container of %1, over ssh</source>
+        <translation>%1 のコンテナー内で読み取り（ssh 経由）</translation>
     </message>
 </context>
 <context>
@@ -16968,10 +17056,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>root であっても、サンドボックスからバックアップまたはリリースを読み取れません。ファイルの所有者として実行してください。</translation>
     </message>
     <message>
-        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball or its unpacked folder.</source>
-        <translation>リリースに読み取り可能な bin/mattermost がありません ({value})。ベンダーの tarball か、展開したフォルダーを指定してください。</translation>
-    </message>
-    <message>
         <source>The release is built for another kind of computer. For the trial, download the one for linux-{value}.</source>
         <translation>このリリースは別のアーキテクチャ向けです。試行には linux-{value} 用をダウンロードしてください。</translation>
     </message>
@@ -18444,10 +18528,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>切り替えは名前の変更だけです。旧プログラムは {stage} に残ります。設定、データ、ログ、プラグインには触れません。</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop Mattermost and restore the dump, which loses everything written since.</source>
-        <translation>ロールバックはデータベースを変更しません。すべての注意事項で認められていれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。そうでない場合は中止し、Mattermost を停止してダンプを復元してください。以降の書き込みは失われます。</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>正常で計画どおりであることを Rollcall が確認した時点で完了します。</translation>
     </message>
@@ -19440,6 +19520,554 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>The run does not wait for these tasks. To do them in between, go step by step</source>
         <translation>自動実行は次のタスクを待ちません。途中で行うには、1ステップずつ進めてください</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is over a week old: {time} UTC, in {folder}</source>
+        <translation>Rollcall による前回のバックアップから1週間以上経過しています: {time} UTC、保存先 {folder}</translation>
+    </message>
+    <message>
+        <source>the last backup that Rollcall made is from {time} UTC, in {folder}</source>
+        <translation>Rollcall による前回のバックアップは {time} UTC のもので、{folder} にあります</translation>
+    </message>
+    <message>
+        <source>Make a new one with the guide, unless another tool backs up this site.</source>
+        <translation>他のツールでこのサイトをバックアップしていない場合は、ガイドで新しく作成してください。</translation>
+    </message>
+    <message>
+        <source>No line of this output counts what is not in the backup.</source>
+        <translation>この出力には、バックアップに含まれないデータの件数を示す行がありません。</translation>
+    </message>
+    <message>
+        <source>It is unknown how much users lose: the databases could not be compared.</source>
+        <translation>データベースを比較できなかったため、失われるユーザーデータの量は不明です。</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
+        <translation>バックアップに含まれないデータは失われます。現時点では、投稿 {posts} 件、アップロードファイル {files} 件、アカウント {accounts} 件です。</translation>
+    </message>
+    <message>
+        <source>That is what its steps last took here.</source>
+        <translation>この環境で前回各ステップにかかった時間です。</translation>
+    </message>
+    <message>
+        <source>A backup leaves nothing to undo.</source>
+        <translation>バックアップでは、元に戻す必要のある変更は生じません。</translation>
+    </message>
+    <message>
+        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <translation>現在のデータは保持されるため、ロールバックできます。その場合、切り替え後のユーザーの書き込みは失われます。</translation>
+    </message>
+    <message>
+        <source>While the data is copied</source>
+        <translation>データのコピー中</translation>
+    </message>
+    <message>
+        <source>These steps are for PostgreSQL, and this site uses MySQL.</source>
+        <translation>この手順は PostgreSQL 用ですが、このサイトは MySQL を使用しています。</translation>
+    </message>
+    <message>
+        <source>The database is managed by a provider or an operator, and these steps need a shell on its host. Use that service&apos;s own backups and upgrades.</source>
+        <translation>データベースはプロバイダーまたはオペレーターが管理していますが、この手順にはそのホストのシェルが必要です。そのサービスのバックアップ機能とアップグレード機能を使用してください。</translation>
+    </message>
+    <message>
+        <source>These steps are for a tarball, a package or Compose. If Compose runs this container, set install.composeFiles in the cluster file.</source>
+        <translation>この手順は tarアーカイブ、パッケージ、Compose 用です。このコンテナーを Compose で実行している場合は、クラスターファイルで install.composeFiles を設定してください。</translation>
+    </message>
+    <message>
+        <source>Patroni manages this database, and would undo such a change. Follow Patroni&apos;s own steps for a major upgrade.</source>
+        <translation>このデータベースは Patroni が管理しているため、このような変更は元に戻されます。メジャーアップグレードは Patroni の手順に従ってください。</translation>
+    </message>
+    <message>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <translation>このデータベースにはレプリカがあり、新しいメジャーバージョンには追従できません。手動でまとめてアップグレードするか、先にレプリカを外してください。</translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
+        <translation>実行中の PostgreSQL のバージョンが不明です。サーバーの ssh ログインか、データベースのログインを追加してください。</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
+        <translation>PostgreSQL {from} が稼働中のため、{to} へはアップグレードできません。</translation>
+    </message>
+    <message>
+        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <translation>PostgreSQL 18 以降のイメージでは、Compose ファイルのマウント先を変更する必要があります。17 を選択してください。</translation>
+    </message>
+    <message>
+        <source>Name the backup: its folder on the host, or a dump.</source>
+        <translation>バックアップ（ホスト上のフォルダーまたはダンプ）を指定してください。</translation>
+    </message>
+    <message>
+        <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
+        <translation>保存先がバックアップ対象のフォルダー内にあります。別のフォルダーを選択してください。</translation>
+    </message>
+    <message>
+        <source>A backup on the same disk or machine is not enough. Copy its folder to another machine. It holds passwords and all messages, unencrypted.</source>
+        <translation>同じディスクやマシン上のバックアップだけでは不十分です。フォルダーを別のマシンにコピーしてください。バックアップには、パスワードとすべてのメッセージが暗号化されずに含まれています。</translation>
+    </message>
+    <message>
+        <source>The backup has the database, the configuration, the uploads and the plugins. It leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>バックアップには、データベース、設定、アップロードファイル、プラグインが含まれます。プログラムとそのユニット、ログ、検索インデックス、プロキシの設定と証明書は含まれません。</translation>
+    </message>
+    <message>
+        <source>The uploads are in S3 or another object store, and are not in this backup. Back them up there. It also leaves out the program, its unit, logs, search indexes, and the proxy&apos;s configuration and certificates.</source>
+        <translation>アップロードファイルは S3 などのオブジェクトストレージにあり、このバックアップには含まれません。ストレージ側でバックアップしてください。プログラムとそのユニット、ログ、検索インデックス、プロキシの設定と証明書も含まれません。</translation>
+    </message>
+    <message>
+        <source>The dump stays on the database&apos;s host, in a folder of the same name. A restore needs both folders.</source>
+        <translation>ダンプは、データベースのホスト上の同名のフォルダーに残ります。復元には両方のフォルダーが必要です。</translation>
+    </message>
+    <message>
+        <source>Only the database is restored. Uploads, plugins and the configuration stay as they are.</source>
+        <translation>復元されるのはデータベースのみです。アップロードファイル、プラグイン、設定は変わりません。</translation>
+    </message>
+    <message>
+        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>データベース、アップロードファイル、プラグイン、設定がバックアップ時点に戻ります。このサーバーのアドレス、フォルダー、データベース接続は維持されます。</translation>
+    </message>
+    <message>
+        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
+        <translation>データベースとアップロードファイルがバックアップ時点に戻ります。各ノードの設定ファイルは維持されます。</translation>
+    </message>
+    <message>
+        <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
+        <translation>このサーバー上のすべてのデータベースがアップグレードされます。他に書き込みを行うものがあれば停止してください。</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot guide that.</source>
+        <translation>Rollcall はこの作業を案内できません。</translation>
+    </message>
+    <message>
+        <source>The release has no readable bin/mattermost ({value}). Give the vendor&apos;s tarball, its unpacked folder, or an image from docker save.</source>
+        <translation>リリースに読み取り可能な bin/mattermost がありません ({value})。ベンダーの tarball、展開したフォルダー、または docker save で保存したイメージを指定してください。</translation>
+    </message>
+    <message>
+        <source>The image is incomplete or damaged. Pull it and save it again.</source>
+        <translation>イメージが不完全か破損しています。もう一度取得して保存してください。</translation>
+    </message>
+    <message>
+        <source>The image has no /mattermost/bin/mattermost. Check which image was saved.</source>
+        <translation>イメージに /mattermost/bin/mattermost がありません。どのイメージを保存したか確認してください。</translation>
+    </message>
+    <message>
+        <source>The file holds several images. Save only Mattermost&apos;s, with its tag.</source>
+        <translation>ファイルに複数のイメージが含まれています。Mattermost のイメージだけを、タグを指定して保存してください。</translation>
+    </message>
+    <message>
+        <source>The image&apos;s layers are compressed. To read them, install the package {value}.</source>
+        <translation>イメージのレイヤーが圧縮されています。読み取るには、パッケージ {value} をインストールしてください。</translation>
+    </message>
+    <message>
+        <source>Fetching failed on {value}</source>
+        <translation>取得に失敗しました。{value}</translation>
+    </message>
+    <message>
+        <source>{value} asks for a password, which Rollcall cannot enter. Run the command there yourself, save its output to a file, and choose that file here.</source>
+        <translation>{value} がパスワードを要求していますが、Rollcall は入力できません。そのホストでコマンドを手動で実行して出力をファイルに保存し、ここでそのファイルを選択してください。</translation>
+    </message>
+    <message>
+        <source>The file could not be saved ({value}). Choose another folder for the copy.</source>
+        <translation>ファイルを保存できませんでした ({value})。コピーの作成先に別のフォルダーを選択してください。</translation>
+    </message>
+    <message>
+        <source>They also lose whatever they write until the switch.</source>
+        <translation>切り替えまでに書き込まれる内容も失われます。</translation>
+    </message>
+    <message>
+        <source>Once the rollback is over or aborted, Rollcall offers to restore {path}.</source>
+        <translation>ロールバックが完了するか中止されると、Rollcall が {path} の復元を提案します。</translation>
+    </message>
+    <message>
+        <source>If {from} does not work with this database, restore the dump from before the upgrade. Users then lose everything since.</source>
+        <translation>{from} がこのデータベースで動作しない場合は、アップグレード前のダンプを復元してください。その場合、以降のユーザーデータはすべて失われます。</translation>
+    </message>
+    <message>
+        <source>Your go-ahead does not cover the next steps.</source>
+        <translation>以降のステップは、承認された範囲に含まれていません。</translation>
+    </message>
+    <message>
+        <source>Check the ssh login and the database&apos;s service in Setup. The user needs the group docker, or sudo without a password.</source>
+        <translation>セットアップで ssh ログインとデータベースのサービスを確認してください。ユーザーには、docker グループへの所属か、パスワードなしの sudo が必要です。</translation>
+    </message>
+    <message>
+        <source>Check database.name and the server&apos;s service in the cluster file. In that container, psql must be able to log in as POSTGRES_USER without a password.</source>
+        <translation>クラスターファイルの database.name とサーバーのサービスを確認してください。そのコンテナー内で、psql が POSTGRES_USER としてパスワードなしでログインできる必要があります。</translation>
+    </message>
+    <message>
+        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <translation>バックアップの破損や不適合を、変更を加える前に検出します。</translation>
+    </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>ディスクが満杯になると、サーバーやデータベースが停止するおそれがあります。</translation>
+    </message>
+    <message>
+        <source>Ask the server that Mattermost will reach.</source>
+        <translation>Mattermost の接続先となるサーバーに問い合わせます。</translation>
+    </message>
+    <message>
+        <source>Back up to {backupFolder}</source>
+        <translation>{backupFolder} にバックアップ</translation>
+    </message>
+    <message>
+        <source>Carry over the settings, the access rules and the right to create tables.</source>
+        <translation>設定、アクセスルール、テーブルの作成権限を引き継ぎます。</translation>
+    </message>
+    <message>
+        <source>Check for python3, which merges the settings.</source>
+        <translation>設定のマージに使う python3 があることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the Compose files take the image and the folder from .env.</source>
+        <translation>Compose ファイルがイメージとフォルダーを .env から取得していることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the backup is from this machine.</source>
+        <translation>バックアップがこのマシンのものであることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the backup is not from a newer version.</source>
+        <translation>バックアップが、より新しいバージョンのものでないことを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the configuration is kept in the same way.</source>
+        <translation>設定の保存方式が同じであることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the database has not been changed again since.</source>
+        <translation>その後、データベースが再度切り替えられていないことを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the earlier data is still there.</source>
+        <translation>以前のデータが残っていることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the folder of the uploads exists.</source>
+        <translation>アップロードファイルのフォルダーが存在することを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the server is the one in the plan.</source>
+        <translation>サーバーが計画どおりのものであることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a copy.</source>
+        <translation>コピー用の空き容量があるか確認します。</translation>
+    </message>
+    <message>
+        <source>Check that there is room for a second database.</source>
+        <translation>2つ目のデータベースを置ける空き容量があるか確認します。</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>{backupFolder} の空き容量を確認</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server.</source>
+        <translation>単一サーバー構成であることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check the backup</source>
+        <translation>バックアップを確認</translation>
+    </message>
+    <message>
+        <source>Compare the size of the backup with the free room.</source>
+        <translation>バックアップのサイズと空き容量を比較します。</translation>
+    </message>
+    <message>
+        <source>Compare the size of the database with the free room.</source>
+        <translation>データベースのサイズと空き容量を比較します。</translation>
+    </message>
+    <message>
+        <source>Confirm where the files are</source>
+        <translation>ファイルの場所を確認</translation>
+    </message>
+    <message>
+        <source>Copy every database and role.</source>
+        <translation>すべてのデータベースとロールをコピーします。</translation>
+    </message>
+    <message>
+        <source>Copy the Compose files and .env.</source>
+        <translation>Compose ファイルと .env をコピーします。</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <translation>データを PostgreSQL {pgTo} にコピーし、各テーブルの行数を比較</translation>
+    </message>
+    <message>
+        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <translation>ファイルをコピーします。途中で変更されるファイルがあってもエラーにはなりません。</translation>
+    </message>
+    <message>
+        <source>Copy with pg_upgrade, and count the rows before and after.</source>
+        <translation>pg_upgrade でコピーし、前後の行数を数えます。</translation>
+    </message>
+    <message>
+        <source>Count the rows in both.</source>
+        <translation>両方のサーバーで行数を数えます。</translation>
+    </message>
+    <message>
+        <source>Count what users would lose.</source>
+        <translation>失われるユーザーデータの件数を数えます。</translation>
+    </message>
+    <message>
+        <source>Decide whether to switch to the backup</source>
+        <translation>バックアップに切り替えるかどうかを判断</translation>
+    </message>
+    <message>
+        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
+        <translation>未使用のコピーを削除します。PostgreSQL {pgTo} はインストールされたままです。</translation>
+    </message>
+    <message>
+        <source>Delete the restored copy, which nobody has used.</source>
+        <translation>復元した未使用のコピーを削除します。</translation>
+    </message>
+    <message>
+        <source>Delete the unfinished backup</source>
+        <translation>未完了のバックアップを削除</translation>
+    </message>
+    <message>
+        <source>Delete the unused copy</source>
+        <translation>未使用のコピーを削除</translation>
+    </message>
+    <message>
+        <source>End the container that made the copy.</source>
+        <translation>コピーを作成したコンテナーを終了します。</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <translation>編集、削除、パスワードも含め、すべてがバックアップ時点に戻ります。</translation>
+    </message>
+    <message>
+        <source>Gather the statistics for fast queries.</source>
+        <translation>クエリを高速化するために統計情報を収集します。</translation>
+    </message>
+    <message>
+        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <translation>PostgreSQL {pgTo} を取得し、コピー用の空き容量を確認</translation>
+    </message>
+    <message>
+        <source>Give other roles the rights that they have now.</source>
+        <translation>他のロールに現在と同じ権限を付与します。</translation>
+    </message>
+    <message>
+        <source>Give the new server the port of the old one.</source>
+        <translation>新サーバーに旧サーバーのポートを割り当てます。</translation>
+    </message>
+    <message>
+        <source>Give the old server its port back, and start it.</source>
+        <translation>旧サーバーのポートを元に戻して起動します。</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom}</source>
+        <translation>PostgreSQL {pgFrom} に戻す</translation>
+    </message>
+    <message>
+        <source>Go back to PostgreSQL {pgFrom} and its data.</source>
+        <translation>PostgreSQL {pgFrom} とそのデータに戻します。</translation>
+    </message>
+    <message>
+        <source>Go back to the time of the backup?</source>
+        <translation>バックアップ時点に戻しますか？</translation>
+    </message>
+    <message>
+        <source>Install the new version beside the old one.</source>
+        <translation>旧バージョンを残したまま新バージョンをインストールします。</translation>
+    </message>
+    <message>
+        <source>Is the configuration in {configFolder}, and are the uploads in {dataFolder}?</source>
+        <translation>設定は {configFolder} に、アップロードファイルは {dataFolder} にありますか？</translation>
+    </message>
+    <message>
+        <source>It gets its name only now that it is complete. Copy it to another machine afterwards.</source>
+        <translation>バックアップは、完了して初めて正式な名前になります。その後、別のマシンにコピーしてください。</translation>
+    </message>
+    <message>
+        <source>Keep the backup as {backup}</source>
+        <translation>バックアップを {backup} として保存</translation>
+    </message>
+    <message>
+        <source>Keep the settings that say where this server, its files and its database are.</source>
+        <translation>このサーバーとそのファイル、データベースの場所を示す設定を維持します。</translation>
+    </message>
+    <message>
+        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <translation>現在と同じ所有者の新しいデータベースにダンプを読み込みます。</translation>
+    </message>
+    <message>
+        <source>Make a folder that only you can read.</source>
+        <translation>自分だけが読み取れるフォルダーを作成します。</translation>
+    </message>
+    <message>
+        <source>Move the present files aside, and the restored ones in.</source>
+        <translation>現在のファイルを退避し、復元したファイルを配置します。</translation>
+    </message>
+    <message>
+        <source>Move the restored files aside, and the earlier ones back.</source>
+        <translation>復元したファイルを退避し、以前のファイルを戻します。</translation>
+    </message>
+    <message>
+        <source>Note it as the last backup of this installation.</source>
+        <translation>この環境の最新のバックアップとして記録します。</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
+        <translation>最後のコマンドの出力を貼り付けるか、すべてのコマンドが成功したことを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
+        <translation>最後の2つのコマンドの出力を貼り付けるか、両方が成功したことを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <translation>出力を貼り付けるか、各テーブルの行数が一致していることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
+        <translation>出力を貼り付けるか、データベースが PostgreSQL {pgTo} であることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Point .env at the new image and the copy, and start the database.</source>
+        <translation>.env に新しいイメージとコピーを指定し、データベースを起動します。</translation>
+    </message>
+    <message>
+        <source>Pull the new image.</source>
+        <translation>新しいイメージを取得します。</translation>
+    </message>
+    <message>
+        <source>Put the old lines back into .env, and start the database.</source>
+        <translation>.env の行を元に戻し、データベースを起動します。</translation>
+    </message>
+    <message>
+        <source>Read each archive to its end.</source>
+        <translation>各アーカイブを最後まで読み取ります。</translation>
+    </message>
+    <message>
+        <source>Read the whole dump.</source>
+        <translation>ダンプ全体を読み取ります。</translation>
+    </message>
+    <message>
+        <source>Restore it beside what is there</source>
+        <translation>現在のデータを残したまま復元</translation>
+    </message>
+    <message>
+        <source>Restore {backup}</source>
+        <translation>{backup} を復元</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the usual folders.</source>
+        <translation>Rollcall がこの情報を読み取れなかったため、標準のフォルダーを使用します。</translation>
+    </message>
+    <message>
+        <source>Start the new version beside the old one.</source>
+        <translation>旧バージョンと並行して新バージョンを起動します。</translation>
+    </message>
+    <message>
+        <source>Stop the new server, and keep it from starting at boot.</source>
+        <translation>新サーバーを停止し、自動起動を無効にします。</translation>
+    </message>
+    <message>
+        <source>Swap the databases in one transaction.</source>
+        <translation>1つのトランザクションでデータベースを入れ替えます。</translation>
+    </message>
+    <message>
+        <source>Switch back to the data from before the restore.</source>
+        <translation>復元前のデータに切り戻します。</translation>
+    </message>
+    <message>
+        <source>Switch back to the earlier data</source>
+        <translation>以前のデータに切り戻す</translation>
+    </message>
+    <message>
+        <source>Switch to PostgreSQL {pgTo}</source>
+        <translation>PostgreSQL {pgTo} に切り替える</translation>
+    </message>
+    <message>
+        <source>Switch to the restored data, and keep what it replaces</source>
+        <translation>復元したデータに切り替え、元のデータを保持する</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
+        <translation>コピー先は {newDbFolder} です。{dbFolder} の旧データは読み取るだけです。</translation>
+    </message>
+    <message>
+        <source>The last line counts what is not in the backup.</source>
+        <translation>最後の行に、バックアップに含まれないデータの件数が表示されます。</translation>
+    </message>
+    <message>
+        <source>The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>最後の行は「The whole dump was read.」です。</translation>
+    </message>
+    <message>
+        <source>The last line is the version of PostgreSQL.</source>
+        <translation>最後の行は PostgreSQL のバージョンです。</translation>
+    </message>
+    <message>
+        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
+        <translation>「The whole dump was read.」と「Every archive was read.」の行</translation>
+    </message>
+    <message>
+        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
+        <translation>テーブル数と「Every table has the same number of rows.」</translation>
+    </message>
+    <message>
+        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
+        <translation>旧サーバーは停止します。そのデータは、削除するまで {dbFolder} に残ります。</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <translation>切り替えは名前を変更するだけです。現在のデータベースは {replacedDb} として、各フォルダーのファイルは .rollcall-before-{stamp} に保持されます。</translation>
+    </message>
+    <message>
+        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <translation>切り替えは名前を変更するだけです。現在のデータベースは {replacedDb} として保持されます。</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise restore the dump afterwards, which loses everything written since.</source>
+        <translation>ロールバックはデータベースを変更しません。すべての注意事項で認められていれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。そうでない場合は、ロールバック後にダンプを復元してください。ダンプ以降の書き込みは失われます。</translation>
+    </message>
+    <message>
+        <source>Unpack each archive inside the folder that it is for.</source>
+        <translation>各アーカイブを対応するフォルダー内に展開します。</translation>
+    </message>
+    <message>
+        <source>Upgrade PostgreSQL from {pgFrom} to {pgTo}</source>
+        <translation>PostgreSQL を {pgFrom} から {pgTo} にアップグレード</translation>
+    </message>
+    <message>
+        <source>Users can work again as soon as it is healthy.</source>
+        <translation>サーバーが正常になり次第、ユーザーは利用を再開できます。</translation>
+    </message>
+    <message>
+        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <translation>ユーザーは引き続き利用でき、データもまだ変更されません。</translation>
+    </message>
+    <message>
+        <source>Users keep working. The files are copied after the database, so every post in the backup has its uploads.</source>
+        <translation>ユーザーは引き続き利用できます。ファイルはデータベースの後にコピーされるため、バックアップ内のどの投稿にもアップロードファイルがそろいます。</translation>
+    </message>
+    <message>
+        <source>Users keep working. Whatever would prevent the upgrade is found now.</source>
+        <translation>ユーザーは引き続き利用できます。アップグレードを妨げる問題はこの時点で検出されます。</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the restore. It is kept in the database {restoredDb}.</source>
+        <translation>復元後のユーザーの書き込みは失われます。そのデータはデータベース {restoredDb} に残ります。</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch to PostgreSQL {pgTo}. It is kept in {newDbFolder}.</source>
+        <translation>PostgreSQL {pgTo} への切り替え後のユーザーの書き込みは失われます。そのデータは {newDbFolder} に残ります。</translation>
+    </message>
+    <message>
+        <source>Verify every file.</source>
+        <translation>すべてのファイルを検証します。</translation>
+    </message>
+    <message>
+        <source>Write the backup, and read it back</source>
+        <translation>バックアップを書き込み、読み直して確認</translation>
+    </message>
+    <message>
+        <source>Write the checksums, and name the folder.</source>
+        <translation>チェックサムを書き込み、フォルダーに正式な名前を付けます。</translation>
     </message>
 </context>
 <context>
@@ -21203,6 +21831,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Add these servers, unless you list them under other names. Check their ports.</source>
         <translation>別の名前で登録済みでなければ、これらのサーバーを追加してください。ポートも確認してください。</translation>
     </message>
+    <message>
+        <source>Reached the container of %1</source>
+        <translation>%1 のコンテナーに到達しました</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>応答なし</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22308,6 +22944,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>New ve&amp;rsion:</source>
         <translation>新バージョン(&amp;R):</translation>
+    </message>
+    <message>
+        <source>Folder on the hos&amp;t:</source>
+        <translation>ホスト上のフォルダー(&amp;T):</translation>
+    </message>
+    <message>
+        <source>Folder or dump on the hos&amp;t:</source>
+        <translation>ホスト上のフォルダーまたはダンプ(&amp;T):</translation>
     </message>
 </context>
 <context>
@@ -24817,6 +25461,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>アクセスログはこのコンピューターにあるため、レコーダーからは読めません。</translation>
     </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
+        <translation>レコーダーをアップグレードするまで、コンテナー内のデータベースは読み取られません。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderFetch</name>
@@ -26461,16 +27109,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バックアップ(&amp;B):</translation>
     </message>
     <message>
-        <source>A file or folder written by pg_dump</source>
-        <translation>pg_dump が出力したファイルまたはフォルダー</translation>
-    </message>
-    <message>
         <source>&amp;Release:</source>
         <translation>リリース(&amp;R):</translation>
-    </message>
-    <message>
-        <source>The vendor&apos;s tarball of %1, or its folder</source>
-        <translation>%1 の tarball またはそのフォルダー</translation>
     </message>
     <message>
         <source>&amp;Make the copy in:</source>
@@ -26511,6 +27151,82 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>&amp;Keep Running</source>
         <translation>続行(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Written by pg_dump, or by Rollcall&apos;s backup</source>
+        <translation>pg_dump または Rollcall のバックアップで作成したもの</translation>
+    </message>
+    <message>
+        <source>The tarball of %1, its folder, or a saved image</source>
+        <translation>%1 の tarball、そのフォルダー、または保存したイメージ</translation>
+    </message>
+    <message>
+        <source>&amp;Fetch from Host…</source>
+        <translation>ホストから取得(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Fetch from the host</source>
+        <translation>ホストから取得</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>実行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>対象外: %1 で手動で実行してください</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>%1 で実行 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>The pulled image stays on the host.</source>
+        <translation>取得したイメージはホストに残ります。</translation>
+    </message>
+    <message>
+        <source>The dump reads the whole database, and holds your users&apos; data.</source>
+        <translation>ダンプはデータベース全体を読み取り、ユーザーのデータを含みます。</translation>
+    </message>
+    <message>
+        <source>Rollcall has no ssh login for this. Add one in Setup, or run these commands yourself.</source>
+        <translation>この操作に使える ssh ログインがありません。セットアップで追加するか、これらのコマンドを手動で実行してください。</translation>
+    </message>
+    <message>
+        <source>Run these commands? Their output is saved in %1, where only you can read it, and deleted when the trial&apos;s dialog closes.</source>
+        <translation>これらのコマンドを実行しますか？出力は自分だけが読み取れる %1 に保存され、試行のダイアログを閉じると削除されます。</translation>
+    </message>
+    <message>
+        <source>Fetching is done. Closing this dialog deletes the fetched files.</source>
+        <translation>取得が完了しました。このダイアログを閉じると、取得したファイルは削除されます。</translation>
+    </message>
+    <message>
+        <source>Fetching the dump from %1: %2</source>
+        <translation>%1 からダンプを取得中: %2</translation>
+    </message>
+    <message>
+        <source>Fetching the image from %1: %2</source>
+        <translation>%1 からイメージを取得中: %2</translation>
+    </message>
+    <message>
+        <source>Stop fetching?</source>
+        <translation>取得を中止しますか？</translation>
+    </message>
+    <message>
+        <source>The connection is closed, and the unfinished file is deleted.</source>
+        <translation>接続を閉じ、未完了のファイルを削除します。</translation>
+    </message>
+    <message>
+        <source>&amp;Stop Fetching</source>
+        <translation>取得を中止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Fetching was stopped, and the unfinished file deleted.</source>
+        <translation>取得を中止し、未完了のファイルを削除しました。</translation>
     </message>
 </context>
 <context>
