@@ -19757,16 +19757,12 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Erstellen Sie mit der Anleitung eine neue, sofern kein anderes Werkzeug diese Installation sichert.</translation>
     </message>
     <message>
-        <source>No line of this output counts what is not in the backup.</source>
+        <source>No line of this output shows how much is missing from the backup.</source>
         <translation>Keine Zeile dieser Ausgabe gibt an, wie viel in der Sicherung fehlt.</translation>
     </message>
     <message>
         <source>It is unknown how much users lose: the databases could not be compared.</source>
         <translation>Wie viel die Benutzer verlieren, ist unbekannt: Die Datenbanken ließen sich nicht vergleichen.</translation>
-    </message>
-    <message>
-        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
-        <translation>Benutzer verlieren, was nicht in der Sicherung ist. Bisheriger Stand: Beiträge: {posts}, Uploads: {files}, Konten: {accounts}.</translation>
     </message>
     <message>
         <source>That is what its steps last took here.</source>
@@ -19777,7 +19773,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Bei einer Sicherung gibt es nichts rückgängig zu machen.</translation>
     </message>
     <message>
-        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <source>The current data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
         <translation>Die aktuellen Daten bleiben erhalten, daher ist ein Rollback möglich. Benutzer verlieren dann, was sie nach der Umstellung geschrieben haben.</translation>
     </message>
     <message>
@@ -19801,24 +19797,16 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Patroni verwaltet diese Datenbank und würde eine solche Änderung rückgängig machen. Folgen Sie für ein Major-Upgrade der Anleitung von Patroni.</translation>
     </message>
     <message>
-        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade all servers together by hand, or remove the replicas first.</source>
         <translation>Diese Datenbank hat Replikate, die einer neuen Hauptversion nicht folgen können. Aktualisieren Sie alle gemeinsam von Hand, oder entfernen Sie die Replikate zuerst.</translation>
-    </message>
-    <message>
-        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
-        <translation>Rollcall weiß nicht, welche PostgreSQL-Version läuft. Tragen Sie einen ssh-Zugang zum Server oder einen Zugang zur Datenbank ein.</translation>
     </message>
     <message>
         <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
         <translation>Es läuft PostgreSQL {from}, daher gibt es kein Upgrade auf {to}.</translation>
     </message>
     <message>
-        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <source>From 18 on, the image of PostgreSQL needs a different mount in the Compose file. Choose 17.</source>
         <translation>Ab Version 18 braucht das PostgreSQL-Image einen anderen Mount in der Compose-Datei. Wählen Sie 17.</translation>
-    </message>
-    <message>
-        <source>Name the backup: its folder on the host, or a dump.</source>
-        <translation>Geben Sie die Sicherung an: ihren Ordner auf dem Host oder einen Dump.</translation>
     </message>
     <message>
         <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
@@ -19845,19 +19833,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Nur die Datenbank wird wiederhergestellt. Uploads, Plugins und die Konfiguration bleiben unverändert.</translation>
     </message>
     <message>
-        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
-        <translation>Datenbank, Uploads, Plugins und Einstellungen werden auf den Stand der Sicherung zurückgesetzt. Dieser Server behält seine Adresse, seine Ordner und seine Verbindung zur Datenbank.</translation>
-    </message>
-    <message>
-        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
-        <translation>Datenbank und Uploads werden auf den Stand der Sicherung zurückgesetzt. Die Knoten behalten ihre Konfigurationsdateien.</translation>
-    </message>
-    <message>
         <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
         <translation>Alle Datenbanken auf diesem Server werden aktualisiert. Stoppen Sie alles andere, was darauf schreibt.</translation>
     </message>
     <message>
-        <source>Rollcall cannot guide that.</source>
+        <source>Rollcall cannot guide you through that.</source>
         <translation>Dabei kann Rollcall Sie nicht anleiten.</translation>
     </message>
     <message>
@@ -19917,7 +19897,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Prüfen Sie database.name und den Dienst des Servers in der Clusterdatei. In diesem Container muss sich psql ohne Passwort als POSTGRES_USER anmelden können.</translation>
     </message>
     <message>
-        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <source>A damaged or incompatible backup is found before anything changes.</source>
         <translation>Eine beschädigte oder unpassende Sicherung fällt auf, bevor sich etwas ändert.</translation>
     </message>
     <message>
@@ -19925,7 +19905,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ein voller Datenträger könnte den Server oder seine Datenbank zum Stillstand bringen.</translation>
     </message>
     <message>
-        <source>Ask the server that Mattermost will reach.</source>
+        <source>Query the server that Mattermost will connect to.</source>
         <translation>Den Server abfragen, mit dem sich Mattermost verbinden wird.</translation>
     </message>
     <message>
@@ -19945,10 +19925,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Prüfen, ob die Compose-Dateien das Image und den Ordner aus .env übernehmen.</translation>
     </message>
     <message>
-        <source>Check that the backup is from this machine.</source>
-        <translation>Prüfen, ob die Sicherung von diesem Rechner stammt.</translation>
-    </message>
-    <message>
         <source>Check that the backup is not from a newer version.</source>
         <translation>Sicherstellen, dass die Sicherung nicht von einer neueren Version stammt.</translation>
     </message>
@@ -19957,7 +19933,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Prüfen, ob die Konfiguration auf dieselbe Weise gespeichert ist.</translation>
     </message>
     <message>
-        <source>Check that the database has not been changed again since.</source>
+        <source>Check that the database has not been switched again since.</source>
         <translation>Sicherstellen, dass die Datenbank seither nicht erneut umgestellt wurde.</translation>
     </message>
     <message>
@@ -19993,11 +19969,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Sicherung prüfen</translation>
     </message>
     <message>
-        <source>Compare the size of the backup with the free room.</source>
+        <source>Compare the size of the backup with the free space.</source>
         <translation>Die Größe der Sicherung mit dem freien Platz vergleichen.</translation>
     </message>
     <message>
-        <source>Compare the size of the database with the free room.</source>
+        <source>Compare the size of the database with the free space.</source>
         <translation>Die Größe der Datenbank mit dem freien Platz vergleichen.</translation>
     </message>
     <message>
@@ -20013,11 +19989,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Compose-Dateien und .env kopieren.</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
         <translation>Daten nach PostgreSQL {pgTo} kopieren und die Zeilenzahl jeder Tabelle vergleichen</translation>
     </message>
     <message>
-        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <source>Copy the files. They may change during the copy.</source>
         <translation>Die Dateien kopieren. Ändern sich dabei welche, ist das kein Fehler.</translation>
     </message>
     <message>
@@ -20025,7 +20001,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Mit pg_upgrade kopieren und die Zeilen vorher und nachher zählen.</translation>
     </message>
     <message>
-        <source>Count the rows in both.</source>
+        <source>Count the rows on both servers.</source>
         <translation>Die Zeilen auf beiden Servern zählen.</translation>
     </message>
     <message>
@@ -20053,11 +20029,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Unbenutzte Kopie löschen</translation>
     </message>
     <message>
-        <source>End the container that made the copy.</source>
+        <source>Stop the container that made the copy.</source>
         <translation>Den Container beenden, der die Kopie erstellt hat.</translation>
     </message>
     <message>
-        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>Alles wird auf den Stand der Sicherung zurückgesetzt, auch Bearbeitungen, Löschungen und Passwörter.</translation>
     </message>
     <message>
@@ -20065,7 +20041,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Statistiken für schnelle Abfragen erheben.</translation>
     </message>
     <message>
-        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
         <translation>PostgreSQL {pgTo} herunterladen und den Platz für eine Kopie prüfen</translation>
     </message>
     <message>
@@ -20113,7 +20089,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Einstellungen beibehalten, die angeben, wo dieser Server, seine Dateien und seine Datenbank zu finden sind.</translation>
     </message>
     <message>
-        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <source>Load the dump into a new database, with the same owner as the current one.</source>
         <translation>Den Dump in eine neue Datenbank laden, die dem Besitzer der aktuellen gehört.</translation>
     </message>
     <message>
@@ -20121,7 +20097,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Einen Ordner anlegen, den nur Sie lesen können.</translation>
     </message>
     <message>
-        <source>Move the present files aside, and the restored ones in.</source>
+        <source>Move the current files aside, and the restored ones in.</source>
         <translation>Die aktuellen Dateien beiseitelegen und die wiederhergestellten an ihre Stelle verschieben.</translation>
     </message>
     <message>
@@ -20141,7 +20117,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Fügen Sie die Ausgabe der letzten beiden Befehle ein. Oder bestätigen Sie, dass beide erfolgreich waren.</translation>
     </message>
     <message>
-        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <source>Paste the output. Or confirm that the row counts match for every table.</source>
         <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass die Zeilenzahl bei jeder Tabelle übereinstimmt.</translation>
     </message>
     <message>
@@ -20169,7 +20145,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Den ganzen Dump lesen.</translation>
     </message>
     <message>
-        <source>Restore it beside what is there</source>
+        <source>Restore it alongside the current data</source>
         <translation>Sicherung neben den aktuellen Daten wiederherstellen</translation>
     </message>
     <message>
@@ -20213,7 +20189,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Kopie wird in {newDbFolder} angelegt. Die alten Daten in {dbFolder} werden nur gelesen.</translation>
     </message>
     <message>
-        <source>The last line counts what is not in the backup.</source>
+        <source>The last line shows how much is missing from the backup.</source>
         <translation>Die letzte Zeile gibt an, wie viel in der Sicherung fehlt.</translation>
     </message>
     <message>
@@ -20229,19 +20205,19 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Zeilen „The whole dump was read.“ und „Every archive was read.“</translation>
     </message>
     <message>
-        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
-        <translation>Die Anzahl der Tabellen und „Every table has the same number of rows.“</translation>
+        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
+        <translation>Die Anzahl der Tabellen und „The row counts match for every table.“</translation>
     </message>
     <message>
         <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
         <translation>Der alte Server wird gestoppt. Seine Daten bleiben in {dbFolder}, bis Sie sie löschen.</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
         <translation>Bei der Umstellung wird nur umbenannt. Die aktuelle Datenbank bleibt als {replacedDb} erhalten, und jeder Ordner behält seine Dateien in .rollcall-before-{stamp}.</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}.</source>
         <translation>Bei der Umstellung wird nur umbenannt. Die aktuelle Datenbank bleibt als {replacedDb} erhalten.</translation>
     </message>
     <message>
@@ -20257,11 +20233,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>PostgreSQL von {pgFrom} auf {pgTo} aktualisieren</translation>
     </message>
     <message>
-        <source>Users can work again as soon as it is healthy.</source>
+        <source>Users can work again as soon as the server is healthy.</source>
         <translation>Benutzer können wieder arbeiten, sobald der Server fehlerfrei läuft.</translation>
     </message>
     <message>
-        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <source>Users keep working, and their data does not change yet.</source>
         <translation>Benutzer arbeiten weiter, und an ihren Daten ändert sich noch nichts.</translation>
     </message>
     <message>
@@ -20289,8 +20265,85 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Sicherung schreiben und zur Kontrolle lesen</translation>
     </message>
     <message>
-        <source>Write the checksums, and name the folder.</source>
+        <source>Write the checksums, and give the folder its final name.</source>
         <translation>Die Prüfsummen schreiben und dem Ordner seinen endgültigen Namen geben.</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup: so far {posts}, {files} and {accounts}.</source>
+        <translation>Die Benutzer verlieren, was nicht in der Sicherung ist: bisher {posts}, {files} und {accounts}.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} post</source>
+        <translation>
+            <numerusform>{count} Beitrag</numerusform>
+            <numerusform>{count} Beiträge</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upload</source>
+        <translation>
+            <numerusform>{count} Upload</numerusform>
+            <numerusform>{count} Uploads</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} account</source>
+        <translation>
+            <numerusform>{count} Konto</numerusform>
+            <numerusform>{count} Konten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL version is running. It needs a login to the database, or an ssh login for a server that has the database on its own host.</source>
+        <translation>Rollcall weiß nicht, welche PostgreSQL-Version läuft. Dazu braucht es eine Anmeldung an der Datenbank oder einen ssh-Zugang zu einem Server, auf dessen Host die Datenbank läuft.</translation>
+    </message>
+    <message>
+        <source>Name the backup: a complete backup&apos;s folder on the host, or a file that ends in .dump.</source>
+        <translation>Geben Sie die Sicherung an: den Ordner einer vollständigen Sicherung auf dem Host oder eine Datei mit der Endung .dump.</translation>
+    </message>
+    <message>
+        <source>The database, the settings and the backup&apos;s files replace the current ones. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>Datenbank, Einstellungen und Dateien der Sicherung ersetzen die aktuellen. Dieser Server behält seine Adresse, seine Ordner und seine Verbindung zur Datenbank.</translation>
+    </message>
+    <message>
+        <source>The database and the backup&apos;s uploads replace the current ones. The nodes keep their configuration files.</source>
+        <translation>Datenbank und Uploads der Sicherung ersetzen die aktuellen. Die Knoten behalten ihre Konfigurationsdateien.</translation>
+    </message>
+    <message>
+        <source>Uploads in S3 or another object store stay as they are.</source>
+        <translation>Uploads in S3 oder einem anderen Objektspeicher bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
+        <translation>Rollcall hat die Datenbank nicht auf dem Host des Servers gefunden. Damit es die Befehle für die Datenbank ausführen kann, setzen Sie ssh.database in der Cluster-Datei.</translation>
+    </message>
+    <message>
+        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
+        <translation>Prüfen, ob seitdem keine Sicherung wiederhergestellt wurde, denn deren Dateien würden nicht zu den alten Daten passen.</translation>
+    </message>
+    <message>
+        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
+        <translation>Prüfen, ob kein Link hinausführt, denn eine Sicherung enthielte nur den Link.</translation>
+    </message>
+    <message>
+        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
+        <translation>Prüfen, ob in den Ordnern nichts eingehängt ist, denn es ließe sich nicht beiseiteschieben.</translation>
+    </message>
+    <message>
+        <source>Check that the database exists.</source>
+        <translation>Prüfen, ob die Datenbank existiert.</translation>
+    </message>
+    <message>
+        <source>Confirm which database is meant</source>
+        <translation>Bestätigen, welche Datenbank gemeint ist</translation>
+    </message>
+    <message>
+        <source>Does Mattermost use the database {dbName} on its own host, at port {dbPort}?</source>
+        <translation>Verwendet Mattermost die Datenbank {dbName} auf seinem eigenen Host, an Port {dbPort}?</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
+        <translation>Rollcall konnte das nicht auslesen, daher verwenden die Schritte das einzige PostgreSQL auf diesem Host.</translation>
     </message>
 </context>
 <context>
@@ -23182,11 +23235,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Neue Ve&amp;rsion:</translation>
     </message>
     <message>
-        <source>Folder on the hos&amp;t:</source>
+        <source>Fol&amp;der on the host:</source>
         <translation>Ordner auf de&amp;m Host:</translation>
     </message>
     <message>
-        <source>Folder or dump on the hos&amp;t:</source>
+        <source>Fol&amp;der or dump on the host:</source>
         <translation>Ordner oder Dump auf de&amp;m Host:</translation>
     </message>
 </context>
@@ -27470,6 +27523,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Fetching was stopped, and the unfinished file deleted.</source>
         <translation>Der Abruf wurde abgebrochen und die unfertige Datei gelöscht.</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Fetching</source>
+        <translation>&amp;Weiter abrufen</translation>
     </message>
 </context>
 <context>

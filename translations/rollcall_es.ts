@@ -19757,16 +19757,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Haga una nueva con la guía, salvo que otra herramienta respalde este sitio.</translation>
     </message>
     <message>
-        <source>No line of this output counts what is not in the backup.</source>
+        <source>No line of this output shows how much is missing from the backup.</source>
         <translation>Ninguna línea de esta salida indica cuánto falta en la copia de seguridad.</translation>
     </message>
     <message>
         <source>It is unknown how much users lose: the databases could not be compared.</source>
         <translation>No se sabe cuánto pierden los usuarios: no se pudieron comparar las bases de datos.</translation>
-    </message>
-    <message>
-        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
-        <translation>Los usuarios pierden lo que no está en la copia de seguridad. Por ahora, mensajes: {posts}, archivos subidos: {files}, cuentas: {accounts}.</translation>
     </message>
     <message>
         <source>That is what its steps last took here.</source>
@@ -19777,7 +19773,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Una copia de seguridad no deja nada que deshacer.</translation>
     </message>
     <message>
-        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <source>The current data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
         <translation>Los datos actuales se conservan, así que se puede revertir. En ese caso, los usuarios pierden lo que escribieron tras el cambio.</translation>
     </message>
     <message>
@@ -19801,24 +19797,16 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Patroni gestiona esta base de datos y desharía un cambio así. Siga los pasos de Patroni para actualizar a una versión mayor.</translation>
     </message>
     <message>
-        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade all servers together by hand, or remove the replicas first.</source>
         <translation>Esta base de datos tiene réplicas, que no pueden replicar desde una nueva versión mayor. Actualícelas todas a la vez a mano, o quite antes las réplicas.</translation>
-    </message>
-    <message>
-        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
-        <translation>Rollcall no sabe qué versión de PostgreSQL se ejecuta. Añada un acceso ssh al servidor o un acceso a la base de datos.</translation>
     </message>
     <message>
         <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
         <translation>Se está ejecutando PostgreSQL {from}, así que no hay actualización a {to}.</translation>
     </message>
     <message>
-        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <source>From 18 on, the image of PostgreSQL needs a different mount in the Compose file. Choose 17.</source>
         <translation>A partir de la versión 18, la imagen de PostgreSQL necesita un montaje distinto en el archivo de Compose. Elija la 17.</translation>
-    </message>
-    <message>
-        <source>Name the backup: its folder on the host, or a dump.</source>
-        <translation>Indique la copia de seguridad: su carpeta en el host o un volcado.</translation>
     </message>
     <message>
         <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
@@ -19845,19 +19833,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Solo se restaura la base de datos. Los archivos subidos, los plugins y la configuración no cambian.</translation>
     </message>
     <message>
-        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
-        <translation>La base de datos, los archivos subidos, los plugins y los ajustes vuelven al momento de la copia de seguridad. Este servidor conserva su dirección, sus carpetas y su conexión a la base de datos.</translation>
-    </message>
-    <message>
-        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
-        <translation>La base de datos y los archivos subidos vuelven al momento de la copia de seguridad. Los nodos conservan sus archivos de configuración.</translation>
-    </message>
-    <message>
         <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
         <translation>Se actualizan todas las bases de datos de este servidor. Detenga cualquier otro proceso que escriba en él.</translation>
     </message>
     <message>
-        <source>Rollcall cannot guide that.</source>
+        <source>Rollcall cannot guide you through that.</source>
         <translation>Rollcall no puede guiar ese proceso.</translation>
     </message>
     <message>
@@ -19917,7 +19897,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Compruebe database.name y el servicio del servidor en el archivo del clúster. En ese contenedor, psql debe poder iniciar sesión como POSTGRES_USER sin contraseña.</translation>
     </message>
     <message>
-        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <source>A damaged or incompatible backup is found before anything changes.</source>
         <translation>Una copia de seguridad dañada o incompatible se detecta antes de cambiar nada.</translation>
     </message>
     <message>
@@ -19925,7 +19905,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Un disco lleno podría detener el servidor o su base de datos.</translation>
     </message>
     <message>
-        <source>Ask the server that Mattermost will reach.</source>
+        <source>Query the server that Mattermost will connect to.</source>
         <translation>Consultar el servidor al que se conectará Mattermost.</translation>
     </message>
     <message>
@@ -19945,10 +19925,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Comprobar que los archivos de Compose toman la imagen y la carpeta de .env.</translation>
     </message>
     <message>
-        <source>Check that the backup is from this machine.</source>
-        <translation>Comprobar que la copia de seguridad es de esta máquina.</translation>
-    </message>
-    <message>
         <source>Check that the backup is not from a newer version.</source>
         <translation>Comprobar que la copia de seguridad no es de una versión más reciente.</translation>
     </message>
@@ -19957,7 +19933,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Comprobar que la configuración se guarda de la misma forma.</translation>
     </message>
     <message>
-        <source>Check that the database has not been changed again since.</source>
+        <source>Check that the database has not been switched again since.</source>
         <translation>Comprobar que no se ha vuelto a cambiar de base de datos desde entonces.</translation>
     </message>
     <message>
@@ -19993,11 +19969,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Comprobar la copia de seguridad</translation>
     </message>
     <message>
-        <source>Compare the size of the backup with the free room.</source>
+        <source>Compare the size of the backup with the free space.</source>
         <translation>Comparar el tamaño de la copia de seguridad con el espacio libre.</translation>
     </message>
     <message>
-        <source>Compare the size of the database with the free room.</source>
+        <source>Compare the size of the database with the free space.</source>
         <translation>Comparar el tamaño de la base de datos con el espacio libre.</translation>
     </message>
     <message>
@@ -20013,11 +19989,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Copiar los archivos de Compose y .env.</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
         <translation>Copiar los datos a PostgreSQL {pgTo} y comparar el número de filas de cada tabla</translation>
     </message>
     <message>
-        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <source>Copy the files. They may change during the copy.</source>
         <translation>Copiar los archivos. No es un error que alguno cambie mientras tanto.</translation>
     </message>
     <message>
@@ -20025,7 +20001,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Copiar con pg_upgrade y contar las filas antes y después.</translation>
     </message>
     <message>
-        <source>Count the rows in both.</source>
+        <source>Count the rows on both servers.</source>
         <translation>Contar las filas en ambos servidores.</translation>
     </message>
     <message>
@@ -20053,11 +20029,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Borrar la copia sin usar</translation>
     </message>
     <message>
-        <source>End the container that made the copy.</source>
+        <source>Stop the container that made the copy.</source>
         <translation>Detener el contenedor que hizo la copia.</translation>
     </message>
     <message>
-        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>Todo vuelve al momento de la copia de seguridad, incluidas las ediciones, las eliminaciones y las contraseñas.</translation>
     </message>
     <message>
@@ -20065,7 +20041,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Recopilar las estadísticas para que las consultas sean rápidas.</translation>
     </message>
     <message>
-        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
         <translation>Obtener PostgreSQL {pgTo} y comprobar que hay espacio para una copia</translation>
     </message>
     <message>
@@ -20113,7 +20089,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Conservar los ajustes que indican dónde están este servidor, sus archivos y su base de datos.</translation>
     </message>
     <message>
-        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <source>Load the dump into a new database, with the same owner as the current one.</source>
         <translation>Cargar el volcado en una base de datos nueva, con el mismo propietario que la actual.</translation>
     </message>
     <message>
@@ -20121,7 +20097,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Crear una carpeta que solo usted pueda leer.</translation>
     </message>
     <message>
-        <source>Move the present files aside, and the restored ones in.</source>
+        <source>Move the current files aside, and the restored ones in.</source>
         <translation>Apartar los archivos actuales y poner en su lugar los restaurados.</translation>
     </message>
     <message>
@@ -20141,7 +20117,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Pegue la salida de los dos últimos comandos. O confirme que ambos terminaron bien.</translation>
     </message>
     <message>
-        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <source>Paste the output. Or confirm that the row counts match for every table.</source>
         <translation>Pegue la salida. O confirme que el número de filas coincide en cada tabla.</translation>
     </message>
     <message>
@@ -20169,7 +20145,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Leer el volcado completo.</translation>
     </message>
     <message>
-        <source>Restore it beside what is there</source>
+        <source>Restore it alongside the current data</source>
         <translation>Restaurar la copia junto a los datos actuales</translation>
     </message>
     <message>
@@ -20213,7 +20189,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>La copia se crea en {newDbFolder}. Los datos anteriores de {dbFolder} solo se leen.</translation>
     </message>
     <message>
-        <source>The last line counts what is not in the backup.</source>
+        <source>The last line shows how much is missing from the backup.</source>
         <translation>La última línea indica cuánto falta en la copia de seguridad.</translation>
     </message>
     <message>
@@ -20229,19 +20205,19 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Las líneas «The whole dump was read.» y «Every archive was read.»</translation>
     </message>
     <message>
-        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
-        <translation>El número de tablas y «Every table has the same number of rows.»</translation>
+        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
+        <translation>El número de tablas y «The row counts match for every table.»</translation>
     </message>
     <message>
         <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
         <translation>El servidor anterior se detiene. Sus datos permanecen en {dbFolder} hasta que usted los borre.</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
         <translation>El cambio solo consiste en renombrar. La base de datos actual se conserva como {replacedDb}, y cada carpeta guarda sus archivos en .rollcall-before-{stamp}.</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}.</source>
         <translation>El cambio solo consiste en renombrar. La base de datos actual se conserva como {replacedDb}.</translation>
     </message>
     <message>
@@ -20257,11 +20233,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Actualizar PostgreSQL de {pgFrom} a {pgTo}</translation>
     </message>
     <message>
-        <source>Users can work again as soon as it is healthy.</source>
+        <source>Users can work again as soon as the server is healthy.</source>
         <translation>Los usuarios pueden volver a trabajar en cuanto el servidor funcione correctamente.</translation>
     </message>
     <message>
-        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <source>Users keep working, and their data does not change yet.</source>
         <translation>Los usuarios siguen trabajando y sus datos aún no cambian.</translation>
     </message>
     <message>
@@ -20289,8 +20265,85 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Escribir la copia de seguridad y releerla</translation>
     </message>
     <message>
-        <source>Write the checksums, and name the folder.</source>
+        <source>Write the checksums, and give the folder its final name.</source>
         <translation>Escribir las sumas de comprobación y dar a la carpeta su nombre definitivo.</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup: so far {posts}, {files} and {accounts}.</source>
+        <translation>Los usuarios pierden lo que no está en la copia de seguridad: por ahora, {posts}, {files} y {accounts}.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} post</source>
+        <translation>
+            <numerusform>{count} publicación</numerusform>
+            <numerusform>{count} publicaciones</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upload</source>
+        <translation>
+            <numerusform>{count} archivo subido</numerusform>
+            <numerusform>{count} archivos subidos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} account</source>
+        <translation>
+            <numerusform>{count} cuenta</numerusform>
+            <numerusform>{count} cuentas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL version is running. It needs a login to the database, or an ssh login for a server that has the database on its own host.</source>
+        <translation>Rollcall no sabe qué versión de PostgreSQL se ejecuta. Necesita un acceso a la base de datos, o un acceso ssh a un servidor que la tenga en su propio host.</translation>
+    </message>
+    <message>
+        <source>Name the backup: a complete backup&apos;s folder on the host, or a file that ends in .dump.</source>
+        <translation>Indique la copia de seguridad: la carpeta de una copia completa en el host, o un archivo que termine en .dump.</translation>
+    </message>
+    <message>
+        <source>The database, the settings and the backup&apos;s files replace the current ones. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>La base de datos, los ajustes y los archivos de la copia sustituyen a los actuales. Este servidor conserva su dirección, sus carpetas y su conexión a la base de datos.</translation>
+    </message>
+    <message>
+        <source>The database and the backup&apos;s uploads replace the current ones. The nodes keep their configuration files.</source>
+        <translation>La base de datos y los archivos subidos de la copia sustituyen a los actuales. Los nodos conservan sus archivos de configuración.</translation>
+    </message>
+    <message>
+        <source>Uploads in S3 or another object store stay as they are.</source>
+        <translation>Los archivos subidos a S3 o a otro almacén de objetos no cambian.</translation>
+    </message>
+    <message>
+        <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
+        <translation>Rollcall no encontró la base de datos en el host del servidor. Para que pueda ejecutar sus comandos, defina ssh.database en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
+        <translation>Comprobar que no se haya restaurado ninguna copia desde entonces, porque sus archivos no coincidirían con los datos antiguos.</translation>
+    </message>
+    <message>
+        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
+        <translation>Comprobar que ningún enlace lleve fuera de ella, ya que la copia solo contendría el enlace.</translation>
+    </message>
+    <message>
+        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
+        <translation>Comprobar que no haya nada montado dentro de las carpetas, ya que no se podría apartar.</translation>
+    </message>
+    <message>
+        <source>Check that the database exists.</source>
+        <translation>Comprobar que la base de datos existe.</translation>
+    </message>
+    <message>
+        <source>Confirm which database is meant</source>
+        <translation>Confirmar de qué base de datos se trata</translation>
+    </message>
+    <message>
+        <source>Does Mattermost use the database {dbName} on its own host, at port {dbPort}?</source>
+        <translation>¿Usa Mattermost la base de datos {dbName} de su propio host, en el puerto {dbPort}?</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
+        <translation>Rollcall no pudo leerlo, así que los pasos usan el único PostgreSQL de este host.</translation>
     </message>
 </context>
 <context>
@@ -23182,12 +23235,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>N&amp;ueva versión:</translation>
     </message>
     <message>
-        <source>Folder on the hos&amp;t:</source>
-        <translation>Carpeta en el hos&amp;t:</translation>
+        <source>Fol&amp;der on the host:</source>
+        <translation>Car&amp;peta en el host:</translation>
     </message>
     <message>
-        <source>Folder or dump on the hos&amp;t:</source>
-        <translation>Carpeta o volcado en el hos&amp;t:</translation>
+        <source>Fol&amp;der or dump on the host:</source>
+        <translation>Car&amp;peta o volcado en el host:</translation>
     </message>
 </context>
 <context>
@@ -27470,6 +27523,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Fetching was stopped, and the unfinished file deleted.</source>
         <translation>Se detuvo la descarga y se borró el archivo incompleto.</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Fetching</source>
+        <translation>&amp;Seguir obteniendo</translation>
     </message>
 </context>
 <context>

@@ -19757,16 +19757,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Faites-en une nouvelle avec le guide, sauf si un autre outil sauvegarde ce site.</translation>
     </message>
     <message>
-        <source>No line of this output counts what is not in the backup.</source>
+        <source>No line of this output shows how much is missing from the backup.</source>
         <translation>Aucune ligne de cette sortie ne donne le décompte de ce qui manque dans la sauvegarde.</translation>
     </message>
     <message>
         <source>It is unknown how much users lose: the databases could not be compared.</source>
         <translation>On ignore ce que perdent les utilisateurs&#xa0;: les bases n’ont pas pu être comparées.</translation>
-    </message>
-    <message>
-        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
-        <translation>Les utilisateurs perdent ce qui n’est pas dans la sauvegarde. Pour l’instant, messages&#xa0;: {posts}, fichiers envoyés&#xa0;: {files}, comptes&#xa0;: {accounts}.</translation>
     </message>
     <message>
         <source>That is what its steps last took here.</source>
@@ -19777,7 +19773,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Une sauvegarde ne laisse rien à annuler.</translation>
     </message>
     <message>
-        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <source>The current data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
         <translation>Les données actuelles sont conservées, ce qui permet un retour arrière. Les utilisateurs perdent alors ce qu’ils ont écrit après la bascule.</translation>
     </message>
     <message>
@@ -19801,24 +19797,16 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Patroni gère cette base et annulerait une telle modification. Suivez la procédure de Patroni pour une mise à niveau majeure.</translation>
     </message>
     <message>
-        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade all servers together by hand, or remove the replicas first.</source>
         <translation>Cette base a des réplicas, qui ne peuvent pas suivre une nouvelle version majeure. Mettez l’ensemble à niveau à la main, ou retirez d’abord les réplicas.</translation>
-    </message>
-    <message>
-        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
-        <translation>Rollcall ne sait pas quelle version de PostgreSQL tourne. Donnez-lui un accès ssh au serveur ou un accès à la base.</translation>
     </message>
     <message>
         <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
         <translation>PostgreSQL {from} est en service&#xa0;: il n’y a donc pas de mise à niveau vers {to}.</translation>
     </message>
     <message>
-        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <source>From 18 on, the image of PostgreSQL needs a different mount in the Compose file. Choose 17.</source>
         <translation>À partir de la version 18, l’image PostgreSQL nécessite un montage différent dans le fichier Compose. Choisissez la 17.</translation>
-    </message>
-    <message>
-        <source>Name the backup: its folder on the host, or a dump.</source>
-        <translation>Indiquez la sauvegarde&#xa0;: son dossier sur l’hôte, ou un dump.</translation>
     </message>
     <message>
         <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
@@ -19845,19 +19833,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Seule la base est restaurée. Les fichiers envoyés, les plugins et la configuration restent inchangés.</translation>
     </message>
     <message>
-        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
-        <translation>La base, les fichiers envoyés, les plugins et les paramètres reviennent à l’état de la sauvegarde. Ce serveur garde son adresse, ses dossiers et sa connexion à la base.</translation>
-    </message>
-    <message>
-        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
-        <translation>La base et les fichiers envoyés reviennent à l’état de la sauvegarde. Les nœuds gardent leurs fichiers de configuration.</translation>
-    </message>
-    <message>
         <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
         <translation>Toutes les bases de ce serveur sont mises à niveau. Arrêtez tout autre programme qui y écrit.</translation>
     </message>
     <message>
-        <source>Rollcall cannot guide that.</source>
+        <source>Rollcall cannot guide you through that.</source>
         <translation>Rollcall ne peut pas guider cette opération.</translation>
     </message>
     <message>
@@ -19917,7 +19897,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Vérifiez database.name et le service du serveur dans le fichier de cluster. Dans ce conteneur, psql doit pouvoir se connecter en tant que POSTGRES_USER sans mot de passe.</translation>
     </message>
     <message>
-        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <source>A damaged or incompatible backup is found before anything changes.</source>
         <translation>Une sauvegarde endommagée ou incompatible est détectée avant toute modification.</translation>
     </message>
     <message>
@@ -19925,7 +19905,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Un disque plein pourrait arrêter le serveur ou sa base.</translation>
     </message>
     <message>
-        <source>Ask the server that Mattermost will reach.</source>
+        <source>Query the server that Mattermost will connect to.</source>
         <translation>Interroger le serveur auquel Mattermost se connectera.</translation>
     </message>
     <message>
@@ -19945,10 +19925,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Vérifier que les fichiers Compose lisent l’image et le dossier dans .env.</translation>
     </message>
     <message>
-        <source>Check that the backup is from this machine.</source>
-        <translation>Vérifier que la sauvegarde provient de cette machine.</translation>
-    </message>
-    <message>
         <source>Check that the backup is not from a newer version.</source>
         <translation>Vérifier que la sauvegarde ne provient pas d’une version plus récente.</translation>
     </message>
@@ -19957,7 +19933,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Vérifier que la configuration est stockée de la même façon.</translation>
     </message>
     <message>
-        <source>Check that the database has not been changed again since.</source>
+        <source>Check that the database has not been switched again since.</source>
         <translation>Vérifier qu’il n’y a pas eu d’autre bascule de la base depuis.</translation>
     </message>
     <message>
@@ -19993,11 +19969,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Vérifier la sauvegarde</translation>
     </message>
     <message>
-        <source>Compare the size of the backup with the free room.</source>
+        <source>Compare the size of the backup with the free space.</source>
         <translation>Comparer la taille de la sauvegarde à l’espace libre.</translation>
     </message>
     <message>
-        <source>Compare the size of the database with the free room.</source>
+        <source>Compare the size of the database with the free space.</source>
         <translation>Comparer la taille de la base à l’espace libre.</translation>
     </message>
     <message>
@@ -20013,11 +19989,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Copier les fichiers Compose et .env.</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
         <translation>Copier les données vers PostgreSQL {pgTo} et comparer le nombre de lignes de chaque table</translation>
     </message>
     <message>
-        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <source>Copy the files. They may change during the copy.</source>
         <translation>Copier les fichiers. Si certains changent entre-temps, ce n’est pas une erreur.</translation>
     </message>
     <message>
@@ -20025,7 +20001,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Copier avec pg_upgrade, et compter les lignes avant et après.</translation>
     </message>
     <message>
-        <source>Count the rows in both.</source>
+        <source>Count the rows on both servers.</source>
         <translation>Compter les lignes sur les deux serveurs.</translation>
     </message>
     <message>
@@ -20053,11 +20029,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Supprimer la copie inutilisée</translation>
     </message>
     <message>
-        <source>End the container that made the copy.</source>
+        <source>Stop the container that made the copy.</source>
         <translation>Arrêter le conteneur qui a fait la copie.</translation>
     </message>
     <message>
-        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>Tout revient à l’état de la sauvegarde, y compris les modifications, les suppressions et les mots de passe.</translation>
     </message>
     <message>
@@ -20065,7 +20041,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Collecter les statistiques pour des requêtes rapides.</translation>
     </message>
     <message>
-        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
         <translation>Obtenir PostgreSQL {pgTo} et vérifier la place pour une copie</translation>
     </message>
     <message>
@@ -20113,7 +20089,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Garder les paramètres qui indiquent où se trouvent ce serveur, ses fichiers et sa base.</translation>
     </message>
     <message>
-        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <source>Load the dump into a new database, with the same owner as the current one.</source>
         <translation>Charger le dump dans une nouvelle base, avec le même propriétaire que l’actuelle.</translation>
     </message>
     <message>
@@ -20121,7 +20097,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Créer un dossier lisible par vous uniquement.</translation>
     </message>
     <message>
-        <source>Move the present files aside, and the restored ones in.</source>
+        <source>Move the current files aside, and the restored ones in.</source>
         <translation>Mettre de côté les fichiers actuels et les remplacer par les fichiers restaurés.</translation>
     </message>
     <message>
@@ -20141,7 +20117,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Collez la sortie des deux dernières commandes. Ou confirmez que les deux ont réussi.</translation>
     </message>
     <message>
-        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <source>Paste the output. Or confirm that the row counts match for every table.</source>
         <translation>Collez la sortie. Ou confirmez que le nombre de lignes concorde pour chaque table.</translation>
     </message>
     <message>
@@ -20169,7 +20145,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Lire le dump en entier.</translation>
     </message>
     <message>
-        <source>Restore it beside what is there</source>
+        <source>Restore it alongside the current data</source>
         <translation>Restaurer la sauvegarde à côté des données actuelles</translation>
     </message>
     <message>
@@ -20213,7 +20189,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>La copie est créée dans {newDbFolder}. Les anciennes données de {dbFolder} sont seulement lues.</translation>
     </message>
     <message>
-        <source>The last line counts what is not in the backup.</source>
+        <source>The last line shows how much is missing from the backup.</source>
         <translation>La dernière ligne donne le décompte de ce qui manque dans la sauvegarde.</translation>
     </message>
     <message>
@@ -20229,19 +20205,19 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Les lignes «&#xa0;The whole dump was read.&#xa0;» et «&#xa0;Every archive was read.&#xa0;»</translation>
     </message>
     <message>
-        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
-        <translation>Le nombre de tables, puis «&#xa0;Every table has the same number of rows.&#xa0;»</translation>
+        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
+        <translation>Le nombre de tables, puis «&#xa0;The row counts match for every table.&#xa0;»</translation>
     </message>
     <message>
         <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
         <translation>L’ancien serveur s’arrête. Ses données restent dans {dbFolder} jusqu’à ce que vous les supprimiez.</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
         <translation>La bascule ne fait que renommer. La base actuelle est conservée sous le nom {replacedDb}, et chaque dossier garde ses fichiers dans .rollcall-before-{stamp}.</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}.</source>
         <translation>La bascule ne fait que renommer. La base actuelle est conservée sous le nom {replacedDb}.</translation>
     </message>
     <message>
@@ -20257,11 +20233,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Mettre à niveau PostgreSQL de {pgFrom} vers {pgTo}</translation>
     </message>
     <message>
-        <source>Users can work again as soon as it is healthy.</source>
+        <source>Users can work again as soon as the server is healthy.</source>
         <translation>Les utilisateurs peuvent reprendre le travail dès que le serveur est opérationnel.</translation>
     </message>
     <message>
-        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <source>Users keep working, and their data does not change yet.</source>
         <translation>Les utilisateurs continuent de travailler, et leurs données ne changent pas encore.</translation>
     </message>
     <message>
@@ -20289,8 +20265,85 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Écrire la sauvegarde et la relire</translation>
     </message>
     <message>
-        <source>Write the checksums, and name the folder.</source>
+        <source>Write the checksums, and give the folder its final name.</source>
         <translation>Écrire les sommes de contrôle et donner au dossier son nom définitif.</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup: so far {posts}, {files} and {accounts}.</source>
+        <translation>Les utilisateurs perdent ce qui n’est pas dans la sauvegarde&#xa0;: pour l’instant {posts}, {files} et {accounts}.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} post</source>
+        <translation>
+            <numerusform>{count} message</numerusform>
+            <numerusform>{count} messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upload</source>
+        <translation>
+            <numerusform>{count} fichier envoyé</numerusform>
+            <numerusform>{count} fichiers envoyés</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} account</source>
+        <translation>
+            <numerusform>{count} compte</numerusform>
+            <numerusform>{count} comptes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL version is running. It needs a login to the database, or an ssh login for a server that has the database on its own host.</source>
+        <translation>Rollcall ne sait pas quelle version de PostgreSQL est en service. Il lui faut un accès à la base de données, ou un accès ssh à un serveur qui l’héberge sur son propre hôte.</translation>
+    </message>
+    <message>
+        <source>Name the backup: a complete backup&apos;s folder on the host, or a file that ends in .dump.</source>
+        <translation>Indiquez la sauvegarde&#xa0;: le dossier d’une sauvegarde complète sur l’hôte, ou un fichier se terminant par .dump.</translation>
+    </message>
+    <message>
+        <source>The database, the settings and the backup&apos;s files replace the current ones. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>La base de données, les paramètres et les fichiers de la sauvegarde remplacent les actuels. Ce serveur garde son adresse, ses dossiers et sa connexion à la base de données.</translation>
+    </message>
+    <message>
+        <source>The database and the backup&apos;s uploads replace the current ones. The nodes keep their configuration files.</source>
+        <translation>La base de données et les fichiers envoyés de la sauvegarde remplacent les actuels. Les nœuds gardent leurs fichiers de configuration.</translation>
+    </message>
+    <message>
+        <source>Uploads in S3 or another object store stay as they are.</source>
+        <translation>Les fichiers stockés dans S3 ou un autre stockage objet restent inchangés.</translation>
+    </message>
+    <message>
+        <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
+        <translation>Rollcall n’a pas trouvé la base de données sur l’hôte du serveur. Pour qu’il puisse en exécuter les commandes, définissez ssh.database dans le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
+        <translation>Vérifier qu’aucune sauvegarde n’a été restaurée depuis, car ses fichiers ne correspondraient pas aux anciennes données.</translation>
+    </message>
+    <message>
+        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
+        <translation>Vérifier qu’aucun lien ne mène ailleurs, car la sauvegarde ne contiendrait que le lien.</translation>
+    </message>
+    <message>
+        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
+        <translation>Vérifier que rien n’est monté dans les dossiers, car cela ne pourrait pas être mis de côté.</translation>
+    </message>
+    <message>
+        <source>Check that the database exists.</source>
+        <translation>Vérifier que la base de données existe.</translation>
+    </message>
+    <message>
+        <source>Confirm which database is meant</source>
+        <translation>Confirmer de quelle base de données il s’agit</translation>
+    </message>
+    <message>
+        <source>Does Mattermost use the database {dbName} on its own host, at port {dbPort}?</source>
+        <translation>Mattermost utilise-t-il la base de données {dbName} de son propre hôte, sur le port {dbPort}&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
+        <translation>Rollcall n’a pas pu le lire&#xa0;; les étapes utilisent donc le seul PostgreSQL de cet hôte.</translation>
     </message>
 </context>
 <context>
@@ -23182,12 +23235,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Nouvelle &amp;version&#xa0;:</translation>
     </message>
     <message>
-        <source>Folder on the hos&amp;t:</source>
-        <translation>Dossier sur l’hô&amp;te&#xa0;:</translation>
+        <source>Fol&amp;der on the host:</source>
+        <translation>&amp;Dossier sur l’hôte&#xa0;:</translation>
     </message>
     <message>
-        <source>Folder or dump on the hos&amp;t:</source>
-        <translation>Dossier ou dump sur l’hô&amp;te&#xa0;:</translation>
+        <source>Fol&amp;der or dump on the host:</source>
+        <translation>&amp;Dossier ou dump sur l’hôte&#xa0;:</translation>
     </message>
 </context>
 <context>
@@ -27470,6 +27523,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Fetching was stopped, and the unfinished file deleted.</source>
         <translation>La récupération a été arrêtée et le fichier inachevé supprimé.</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Fetching</source>
+        <translation>&amp;Continuer la récupération</translation>
     </message>
 </context>
 <context>

@@ -19534,16 +19534,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>他のツールでこのサイトをバックアップしていない場合は、ガイドで新しく作成してください。</translation>
     </message>
     <message>
-        <source>No line of this output counts what is not in the backup.</source>
+        <source>No line of this output shows how much is missing from the backup.</source>
         <translation>この出力には、バックアップに含まれないデータの件数を示す行がありません。</translation>
     </message>
     <message>
         <source>It is unknown how much users lose: the databases could not be compared.</source>
         <translation>データベースを比較できなかったため、失われるユーザーデータの量は不明です。</translation>
-    </message>
-    <message>
-        <source>Users lose what is not in the backup. So far, that is posts: {posts}, uploads: {files}, accounts: {accounts}.</source>
-        <translation>バックアップに含まれないデータは失われます。現時点では、投稿 {posts} 件、アップロードファイル {files} 件、アカウント {accounts} 件です。</translation>
     </message>
     <message>
         <source>That is what its steps last took here.</source>
@@ -19554,7 +19550,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バックアップでは、元に戻す必要のある変更は生じません。</translation>
     </message>
     <message>
-        <source>The present data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
+        <source>The current data is kept, so it can be rolled back. Users then lose what they wrote after the switch.</source>
         <translation>現在のデータは保持されるため、ロールバックできます。その場合、切り替え後のユーザーの書き込みは失われます。</translation>
     </message>
     <message>
@@ -19578,24 +19574,16 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>このデータベースは Patroni が管理しているため、このような変更は元に戻されます。メジャーアップグレードは Patroni の手順に従ってください。</translation>
     </message>
     <message>
-        <source>This database has replicas, which cannot follow a new major version. Upgrade them together by hand, or remove them first.</source>
+        <source>This database has replicas, which cannot follow a new major version. Upgrade all servers together by hand, or remove the replicas first.</source>
         <translation>このデータベースにはレプリカがあり、新しいメジャーバージョンには追従できません。手動でまとめてアップグレードするか、先にレプリカを外してください。</translation>
-    </message>
-    <message>
-        <source>Rollcall does not know which PostgreSQL runs. Give it an ssh login for the server, or a login to the database.</source>
-        <translation>実行中の PostgreSQL のバージョンが不明です。サーバーの ssh ログインか、データベースのログインを追加してください。</translation>
     </message>
     <message>
         <source>PostgreSQL {from} is running, so there is no upgrade to {to}.</source>
         <translation>PostgreSQL {from} が稼働中のため、{to} へはアップグレードできません。</translation>
     </message>
     <message>
-        <source>From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.</source>
+        <source>From 18 on, the image of PostgreSQL needs a different mount in the Compose file. Choose 17.</source>
         <translation>PostgreSQL 18 以降のイメージでは、Compose ファイルのマウント先を変更する必要があります。17 を選択してください。</translation>
-    </message>
-    <message>
-        <source>Name the backup: its folder on the host, or a dump.</source>
-        <translation>バックアップ（ホスト上のフォルダーまたはダンプ）を指定してください。</translation>
     </message>
     <message>
         <source>The backup would lie inside a folder that it copies. Choose another folder.</source>
@@ -19622,19 +19610,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>復元されるのはデータベースのみです。アップロードファイル、プラグイン、設定は変わりません。</translation>
     </message>
     <message>
-        <source>The database, the uploads, the plugins and the settings go back to the time of the backup. This server keeps its address, its folders and its connection to the database.</source>
-        <translation>データベース、アップロードファイル、プラグイン、設定がバックアップ時点に戻ります。このサーバーのアドレス、フォルダー、データベース接続は維持されます。</translation>
-    </message>
-    <message>
-        <source>The database and the uploads go back to the time of the backup. The nodes keep their configuration files.</source>
-        <translation>データベースとアップロードファイルがバックアップ時点に戻ります。各ノードの設定ファイルは維持されます。</translation>
-    </message>
-    <message>
         <source>Every database on this server is upgraded. Stop anything else that writes to it.</source>
         <translation>このサーバー上のすべてのデータベースがアップグレードされます。他に書き込みを行うものがあれば停止してください。</translation>
     </message>
     <message>
-        <source>Rollcall cannot guide that.</source>
+        <source>Rollcall cannot guide you through that.</source>
         <translation>Rollcall はこの作業を案内できません。</translation>
     </message>
     <message>
@@ -19694,7 +19674,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>クラスターファイルの database.name とサーバーのサービスを確認してください。そのコンテナー内で、psql が POSTGRES_USER としてパスワードなしでログインできる必要があります。</translation>
     </message>
     <message>
-        <source>A backup that is damaged or does not fit is found before anything changes.</source>
+        <source>A damaged or incompatible backup is found before anything changes.</source>
         <translation>バックアップの破損や不適合を、変更を加える前に検出します。</translation>
     </message>
     <message>
@@ -19702,7 +19682,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>ディスクが満杯になると、サーバーやデータベースが停止するおそれがあります。</translation>
     </message>
     <message>
-        <source>Ask the server that Mattermost will reach.</source>
+        <source>Query the server that Mattermost will connect to.</source>
         <translation>Mattermost の接続先となるサーバーに問い合わせます。</translation>
     </message>
     <message>
@@ -19722,10 +19702,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Compose ファイルがイメージとフォルダーを .env から取得していることを確認します。</translation>
     </message>
     <message>
-        <source>Check that the backup is from this machine.</source>
-        <translation>バックアップがこのマシンのものであることを確認します。</translation>
-    </message>
-    <message>
         <source>Check that the backup is not from a newer version.</source>
         <translation>バックアップが、より新しいバージョンのものでないことを確認します。</translation>
     </message>
@@ -19734,7 +19710,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>設定の保存方式が同じであることを確認します。</translation>
     </message>
     <message>
-        <source>Check that the database has not been changed again since.</source>
+        <source>Check that the database has not been switched again since.</source>
         <translation>その後、データベースが再度切り替えられていないことを確認します。</translation>
     </message>
     <message>
@@ -19770,11 +19746,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バックアップを確認</translation>
     </message>
     <message>
-        <source>Compare the size of the backup with the free room.</source>
+        <source>Compare the size of the backup with the free space.</source>
         <translation>バックアップのサイズと空き容量を比較します。</translation>
     </message>
     <message>
-        <source>Compare the size of the database with the free room.</source>
+        <source>Compare the size of the database with the free space.</source>
         <translation>データベースのサイズと空き容量を比較します。</translation>
     </message>
     <message>
@@ -19790,11 +19766,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Compose ファイルと .env をコピーします。</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the rows of each table</source>
+        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
         <translation>データを PostgreSQL {pgTo} にコピーし、各テーブルの行数を比較</translation>
     </message>
     <message>
-        <source>Copy the files. Those that change meanwhile are no error.</source>
+        <source>Copy the files. They may change during the copy.</source>
         <translation>ファイルをコピーします。途中で変更されるファイルがあってもエラーにはなりません。</translation>
     </message>
     <message>
@@ -19802,7 +19778,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>pg_upgrade でコピーし、前後の行数を数えます。</translation>
     </message>
     <message>
-        <source>Count the rows in both.</source>
+        <source>Count the rows on both servers.</source>
         <translation>両方のサーバーで行数を数えます。</translation>
     </message>
     <message>
@@ -19830,11 +19806,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>未使用のコピーを削除</translation>
     </message>
     <message>
-        <source>End the container that made the copy.</source>
+        <source>Stop the container that made the copy.</source>
         <translation>コピーを作成したコンテナーを終了します。</translation>
     </message>
     <message>
-        <source>Everything goes back to the time of the backup, also edits, deletions and passwords.</source>
+        <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>編集、削除、パスワードも含め、すべてがバックアップ時点に戻ります。</translation>
     </message>
     <message>
@@ -19842,7 +19818,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>クエリを高速化するために統計情報を収集します。</translation>
     </message>
     <message>
-        <source>Get PostgreSQL {pgTo}, and check the room for a copy</source>
+        <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
         <translation>PostgreSQL {pgTo} を取得し、コピー用の空き容量を確認</translation>
     </message>
     <message>
@@ -19890,7 +19866,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>このサーバーとそのファイル、データベースの場所を示す設定を維持します。</translation>
     </message>
     <message>
-        <source>Load the dump into a new database, for the owner of the present one.</source>
+        <source>Load the dump into a new database, with the same owner as the current one.</source>
         <translation>現在と同じ所有者の新しいデータベースにダンプを読み込みます。</translation>
     </message>
     <message>
@@ -19898,7 +19874,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>自分だけが読み取れるフォルダーを作成します。</translation>
     </message>
     <message>
-        <source>Move the present files aside, and the restored ones in.</source>
+        <source>Move the current files aside, and the restored ones in.</source>
         <translation>現在のファイルを退避し、復元したファイルを配置します。</translation>
     </message>
     <message>
@@ -19918,7 +19894,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>最後の2つのコマンドの出力を貼り付けるか、両方が成功したことを確認してください。</translation>
     </message>
     <message>
-        <source>Paste the output. Or confirm that every table has the same number of rows.</source>
+        <source>Paste the output. Or confirm that the row counts match for every table.</source>
         <translation>出力を貼り付けるか、各テーブルの行数が一致していることを確認してください。</translation>
     </message>
     <message>
@@ -19946,7 +19922,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>ダンプ全体を読み取ります。</translation>
     </message>
     <message>
-        <source>Restore it beside what is there</source>
+        <source>Restore it alongside the current data</source>
         <translation>現在のデータを残したまま復元</translation>
     </message>
     <message>
@@ -19990,7 +19966,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>コピー先は {newDbFolder} です。{dbFolder} の旧データは読み取るだけです。</translation>
     </message>
     <message>
-        <source>The last line counts what is not in the backup.</source>
+        <source>The last line shows how much is missing from the backup.</source>
         <translation>最後の行に、バックアップに含まれないデータの件数が表示されます。</translation>
     </message>
     <message>
@@ -20006,19 +19982,19 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>「The whole dump was read.」と「Every archive was read.」の行</translation>
     </message>
     <message>
-        <source>The number of tables, and &quot;Every table has the same number of rows.&quot;</source>
-        <translation>テーブル数と「Every table has the same number of rows.」</translation>
+        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
+        <translation>テーブル数と「The row counts match for every table.」</translation>
     </message>
     <message>
         <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
         <translation>旧サーバーは停止します。そのデータは、削除するまで {dbFolder} に残ります。</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
         <translation>切り替えは名前を変更するだけです。現在のデータベースは {replacedDb} として、各フォルダーのファイルは .rollcall-before-{stamp} に保持されます。</translation>
     </message>
     <message>
-        <source>The switch only renames. The present database is kept as {replacedDb}.</source>
+        <source>The switch only renames. The current database is kept as {replacedDb}.</source>
         <translation>切り替えは名前を変更するだけです。現在のデータベースは {replacedDb} として保持されます。</translation>
     </message>
     <message>
@@ -20034,11 +20010,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>PostgreSQL を {pgFrom} から {pgTo} にアップグレード</translation>
     </message>
     <message>
-        <source>Users can work again as soon as it is healthy.</source>
+        <source>Users can work again as soon as the server is healthy.</source>
         <translation>サーバーが正常になり次第、ユーザーは利用を再開できます。</translation>
     </message>
     <message>
-        <source>Users keep working, and nothing of theirs changes yet.</source>
+        <source>Users keep working, and their data does not change yet.</source>
         <translation>ユーザーは引き続き利用でき、データもまだ変更されません。</translation>
     </message>
     <message>
@@ -20066,8 +20042,82 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バックアップを書き込み、読み直して確認</translation>
     </message>
     <message>
-        <source>Write the checksums, and name the folder.</source>
+        <source>Write the checksums, and give the folder its final name.</source>
         <translation>チェックサムを書き込み、フォルダーに正式な名前を付けます。</translation>
+    </message>
+    <message>
+        <source>Users lose what is not in the backup: so far {posts}, {files} and {accounts}.</source>
+        <translation>バックアップにないデータは失われます。現時点では{posts}、{files}、{accounts}です。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} post</source>
+        <translation>
+            <numerusform>投稿{count}件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upload</source>
+        <translation>
+            <numerusform>アップロード{count}件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} account</source>
+        <translation>
+            <numerusform>アカウント{count}件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollcall does not know which PostgreSQL version is running. It needs a login to the database, or an ssh login for a server that has the database on its own host.</source>
+        <translation>実行中のPostgreSQLのバージョンが分かりません。データベースへのログイン、またはデータベースと同じホストにあるサーバーへのsshログインが必要です。</translation>
+    </message>
+    <message>
+        <source>Name the backup: a complete backup&apos;s folder on the host, or a file that ends in .dump.</source>
+        <translation>バックアップを指定してください。ホスト上の完了済みバックアップのフォルダー、または.dumpで終わるファイルです。</translation>
+    </message>
+    <message>
+        <source>The database, the settings and the backup&apos;s files replace the current ones. This server keeps its address, its folders and its connection to the database.</source>
+        <translation>バックアップのデータベース、設定、ファイルで現在のものを置き換えます。このサーバーのアドレス、フォルダー、データベースへの接続はそのままです。</translation>
+    </message>
+    <message>
+        <source>The database and the backup&apos;s uploads replace the current ones. The nodes keep their configuration files.</source>
+        <translation>バックアップのデータベースとアップロードで現在のものを置き換えます。各ノードの設定ファイルはそのままです。</translation>
+    </message>
+    <message>
+        <source>Uploads in S3 or another object store stay as they are.</source>
+        <translation>S3などのオブジェクトストレージにあるアップロードは変更されません。</translation>
+    </message>
+    <message>
+        <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
+        <translation>サーバーのホストにデータベースが見つかりませんでした。データベースのコマンドを実行させるには、クラスターファイルでssh.databaseを設定してください。</translation>
+    </message>
+    <message>
+        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
+        <translation>その後バックアップが復元されていないことを確認します。復元されたファイルは古いデータと一致しないためです。</translation>
+    </message>
+    <message>
+        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
+        <translation>外部を指すリンクがないことを確認します。バックアップにはリンクしか含まれないためです。</translation>
+    </message>
+    <message>
+        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
+        <translation>フォルダー内に何もマウントされていないことを確認します。マウントは退避できないためです。</translation>
+    </message>
+    <message>
+        <source>Check that the database exists.</source>
+        <translation>データベースが存在することを確認します。</translation>
+    </message>
+    <message>
+        <source>Confirm which database is meant</source>
+        <translation>対象のデータベースを確認</translation>
+    </message>
+    <message>
+        <source>Does Mattermost use the database {dbName} on its own host, at port {dbPort}?</source>
+        <translation>Mattermostは同じホストのポート{dbPort}にあるデータベース{dbName}を使っていますか？</translation>
+    </message>
+    <message>
+        <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
+        <translation>読み取れなかったため、このホスト上の唯一のPostgreSQLを対象にします。</translation>
     </message>
 </context>
 <context>
@@ -22946,12 +22996,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>新バージョン(&amp;R):</translation>
     </message>
     <message>
-        <source>Folder on the hos&amp;t:</source>
-        <translation>ホスト上のフォルダー(&amp;T):</translation>
+        <source>Fol&amp;der on the host:</source>
+        <translation>ホスト上のフォルダー(&amp;D):</translation>
     </message>
     <message>
-        <source>Folder or dump on the hos&amp;t:</source>
-        <translation>ホスト上のフォルダーまたはダンプ(&amp;T):</translation>
+        <source>Fol&amp;der or dump on the host:</source>
+        <translation>ホスト上のフォルダーまたはダンプ(&amp;D):</translation>
     </message>
 </context>
 <context>
@@ -27227,6 +27277,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Fetching was stopped, and the unfinished file deleted.</source>
         <translation>取得を中止し、未完了のファイルを削除しました。</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Fetching</source>
+        <translation>取得を続ける(&amp;K)</translation>
     </message>
 </context>
 <context>

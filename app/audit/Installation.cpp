@@ -58,9 +58,13 @@ void addContainer(std::vector<Installation::Container> &containers, const QStrin
 bool takePlace(Installation &seen, const QString &key, const QString &value)
 {
     const QStringList parts = value.split(u'|');
-    if (key == "store"_L1 || key == "uploads"_L1) {
-        QString &setting = key == "store"_L1 ? seen.uploadsDriver : seen.uploadsFolder;
-        setting = setting.isEmpty() ? value : setting;
+    static const QMap<QString, QString> Settings{{u"store"_s, u"FileSettings.DriverName"_s},
+                                                 {u"uploads"_s, u"FileSettings.Directory"_s},
+                                                 {u"plugins"_s, u"PluginSettings.Directory"_s},
+                                                 {u"webPlugins"_s, u"PluginSettings.ClientDirectory"_s}};
+    if (Settings.contains(key)) {
+        if (!value.isEmpty() && !seen.settings.contains(Settings[key]))
+            seen.settings.insert(Settings[key], value);
     } else if (key == "configured"_L1) {
         if (seen.databaseName.isEmpty())
             seen.take(u"Site.database="_s + value);

@@ -74,8 +74,8 @@ struct Installation
     int databasePort = 0;
     QString postgres; ///< its version; only known if it runs on this host
     std::optional<qint64> databaseMiB;
-    QString uploadsDriver; ///< `local`, `amazons3`
-    QString uploadsFolder; ///< as in the settings: as the server sees it, and maybe relative
+    /// `FileSettings.DriverName`, and the settings with folders, as the server sees those.
+    QMap<QString, QString> settings;
     std::vector<Mount> mounts;
     QMap<QString, QString> imageTags; ///< by service of Compose
     std::vector<Cluster> clusters;

@@ -130,7 +130,9 @@ bool GuideFollow::begin()
     const bool isWayBack = !known.plan->request.undo.isEmpty();
     // Either journal resumes a rollback.
     const bool wasTurned = known.isOver() && QFile::exists(rollbackJournalOf(m_rollout->journalPath()));
-    const bool turns = !wasTurned && m_options.rollsBack && (!isWayBack || known.phase == RolloutPhase::Aborted);
+    const bool wantsToTurn = !wasTurned && m_options.rollsBack && (!isWayBack || known.phase == RolloutPhase::Aborted);
+    m_turnsAfterCommand = wantsToTurn && known.openRun() && !known.isOver();
+    const bool turns = wantsToTurn && !m_turnsAfterCommand;
     if (turns && m_options.runs && !m_granted) {
         askForRollback();
         if (!m_asked)
@@ -167,7 +169,9 @@ bool GuideFollow::begin()
         Qt::QueuedConnection);
     m_printer->opened(m_options.session.plan.has_value());
     m_printer->setRunning(m_options.runs, m_options.showsOutput);
-    if (m_granted)
+    if (m_turnsAfterCommand)
+        complain(m_terminal.errors, u"a command was left running; the rollback begins once it has ended"_s);
+    else if (m_granted)
         m_session->run(*std::exchange(m_granted, std::nullopt));
     else if (m_options.runs && !known.isOver() && !ask(m_session->scope()))
         end(StatusFailed);
@@ -370,6 +374,18 @@ void GuideFollow::follow()
     const QString unreachable = m_session->runner().trouble();
     if (unreachable != std::exchange(m_runTrouble, unreachable) && !unreachable.isEmpty())
         complain(m_terminal.errors, unreachable + u"; type abandon to stop waiting for the command"_s);
+    if (m_turnsAfterCommand && m_input && (!m_options.runs || streams::isTerminal(streams::In)))
+        m_input->setEnabled(!m_isDeserted); // for cancel and abandon
+    if (m_turnsAfterCommand && m_rollout->state().openRun())
+        return;
+    if (std::exchange(m_turnsAfterCommand, false)) {
+        if (!m_options.runs)
+            return rollBack();
+        askForRollback();
+        if (!m_asked)
+            end(StatusFailed);
+        return;
+    }
     if (goAhead() || (m_asked && m_options.runs)) {
         const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
         if (!m_asked)

@@ -113,9 +113,10 @@ private:
     std::optional<Asked> m_asked;
     std::optional<RunScope> m_granted; ///< for the session that begins next
     QString m_askedFor;                ///< the step that no go-ahead covered
-    bool m_isDeserted = false;         ///< standard input has ended
-    QString m_pastedFor;               ///< the gate
-    QString m_performed;               ///< the step
+    bool m_turnsAfterCommand = false;
+    bool m_isDeserted = false; ///< standard input has ended
+    QString m_pastedFor;       ///< the gate
+    QString m_performed;       ///< the step
     QByteArray m_typed;
     std::optional<QString> m_pasted;    ///< lines of a paste that goes on
     std::optional<TimePoint> m_sweptAt; ///< when the first sweep ended

@@ -91,9 +91,9 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent) : Q
         return line;
     };
     m_postgres = addLine(tr("To ve&rsion:"), "guidePostgres", QString::number(AdvisedPostgres), 6);
-    m_folder = addLine(tr("Folder on the hos&t:"), "guideFolder", u"/var/backups/mattermost"_s, 36);
+    m_folder = addLine(tr("Fol&der on the host:"), "guideFolder", u"/var/backups/mattermost"_s, 36);
     m_backup =
-        addLine(tr("Folder or dump on the hos&t:"), "guideBackup", u"/var/backups/mattermost/mattermost-…"_s, 54);
+        addLine(tr("Fol&der or dump on the host:"), "guideBackup", u"/var/backups/mattermost/mattermost-…"_s, 54);
     m_inDatabase = new QCheckBox(tr("Configuration in the &database"), this);
     m_inDatabase->setObjectName(u"guideInDatabase"_s);
     row.addWidget(m_inDatabase);

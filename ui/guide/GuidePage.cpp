@@ -364,7 +364,9 @@ void GuidePage::showPlan()
     const bool isKnown = !m_clusters.path(m_cluster).isEmpty() &&
                          ProcedureKind::of(m_draft.procedures().front().id).isUpgrade() &&
                          state.file->settings(TargetId{0}).install.kind == InstallSettings::Kind::Tarball;
-    m_form->setInstallAsked(isKnown && !state.file->kubernetes &&
+    const bool isSeen =
+        m_draft.prepared() && std::ranges::count(m_draft.prepared()->site, u"kind"_s, &SiteFact::fact) > 0;
+    m_form->setInstallAsked(isKnown && !isSeen && !state.file->kubernetes &&
                             state.file->settings(TargetId{0}).install.composeFiles.isEmpty() &&
                             !(state.file->install && state.file->install->kind));
     m_form->setRehearsal(m_guide.isRehearsal(m_cluster));

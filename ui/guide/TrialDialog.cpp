@@ -260,7 +260,7 @@ void TrialDialog::reject()
                                  .text = tr("The connection is closed, and the unfinished file is deleted."),
                                  .confirm = tr("&Stop Fetching"),
                                  .typed = {},
-                                 .refuse = tr("&Keep Running"),
+                                 .refuse = tr("&Keep Fetching"),
                                  .destroys = true},
                                 [this] { stopFetching(tr("Fetching was stopped, and the unfinished file deleted.")); });
         return;

@@ -183,16 +183,21 @@ ProofResult judgeLosses(const QStringList &lines)
     const QString found =
         capturedIn(lines, uR"(^\s*Not in the backup: (unknown|posts=\d+ files=\d+ accounts=\d+)\s*$)"_s).value(0);
     if (found.isEmpty())
-        return bad(QT_TRANSLATE_NOOP("Wording", "No line of this output counts what is not in the backup."));
+        return bad(QT_TRANSLATE_NOOP("Wording", "No line of this output shows how much is missing from the backup."));
     if (found == "unknown"_L1)
         return good(
             QT_TRANSLATE_NOOP("Wording", "It is unknown how much users lose: the databases could not be compared."));
-    QJsonObject counts;
-    for (const QString &pair : found.split(u' '))
-        counts.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1).toDouble());
-    return good(QT_TRANSLATE_NOOP("Wording", "Users lose what is not in the backup. So far, that is posts: {posts}, "
-                                             "uploads: {files}, accounts: {accounts}."),
-                counts);
+    const auto counted = [&found](int place, const char *one, const char *many) {
+        const double count = found.section(u' ', place, place).section(u'=', 1).toDouble();
+        return GuideText{
+            QString::fromUtf8(one), QString::fromUtf8(many), int(std::min(count, 1e6)), {{u"count"_s, count}}}
+            .toJson();
+    };
+    return good(
+        QT_TRANSLATE_NOOP("Wording", "Users lose what is not in the backup: so far {posts}, {files} and {accounts}."),
+        {{u"posts"_s, counted(0, QT_TRANSLATE_N_NOOP("Wording", "{count} post"), "{count} posts")},
+         {u"files"_s, counted(1, QT_TRANSLATE_N_NOOP("Wording", "{count} upload"), "{count} uploads")},
+         {u"accounts"_s, counted(2, QT_TRANSLATE_N_NOOP("Wording", "{count} account"), "{count} accounts")}});
 }
 
 ProofResult judgeProxyConfig(const QStringList &lines)

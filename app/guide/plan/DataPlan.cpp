@@ -46,6 +46,14 @@ DataPlan::DataPlan(const ClusterState &state, const HostAnswers &answers, const 
         m_node = (*first)->settings;
     if (const HostFacts *host = answers.host(m_node.name))
         m_seen = host->installation;
+    // Where the data source cannot be read, the host's only running server is likely meant. The user is asked.
+    const auto isOnline = [](const Installation::Cluster &each) { return each.states.contains(u"online"); };
+    m_isGuessed = m_seen.databaseHost.isEmpty() && state.file->nodes.size() == 1 &&
+                  state.file->ssh.database.isEmpty() && std::ranges::count_if(m_seen.clusters, isOnline) == 1;
+    if (m_isGuessed) {
+        m_seen.databaseHost = u"localhost"_s;
+        m_seen.databasePort = std::ranges::find_if(m_seen.clusters, isOnline)->port;
+    }
 }
 
 QString DataPlan::databaseService() const
@@ -72,20 +80,23 @@ DataPlan::Values DataPlan::folderValues() const
     Values values;
     if (isCompose())
         values = {{u"siteFolder"_s, composeFolder}, {u"filesFolder"_s, composeFolder + u"/volumes/app/mattermost"_s}};
-    const auto place = [&](const QString &name, const QString &setting) {
-        const QString path = QDir::cleanPath(QDir(install.path).filePath(setting));
+    const auto setting = [this](const QString &key, const QString &usual = {}) {
+        return m_facts.value(key, m_seen.settings.value(key, usual));
+    };
+    const auto place = [&](const QString &name, const QString &written) {
+        const QString path = QDir::cleanPath(QDir(install.path).filePath(written));
         const QString folder = isCompose() ? m_seen.mounted(install.service, path) : path;
         if (!folder.isEmpty())
             values.insert(name, folder);
         return !folder.isEmpty();
     };
-    const QString driver = m_facts.value(u"FileSettings.DriverName"_s, m_seen.uploadsDriver);
-    const QString uploads = m_facts.value(u"FileSettings.Directory"_s, m_seen.uploadsFolder);
+    const QString driver = setting(u"FileSettings.DriverName"_s);
+    const QString uploads = setting(u"FileSettings.Directory"_s);
     const bool isLocal = driver.isEmpty() || driver == "local"_L1;
     const bool hasConfig = place(u"configFolder"_s, u"config"_s);
     const bool hasData = place(u"dataFolder"_s, uploads.isEmpty() ? u"data"_s : uploads);
-    place(u"pluginFolder"_s, m_facts.value(u"PluginSettings.Directory"_s, u"plugins"_s));
-    place(u"webPluginFolder"_s, m_facts.value(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
+    place(u"pluginFolder"_s, setting(u"PluginSettings.Directory"_s, u"plugins"_s));
+    place(u"webPluginFolder"_s, setting(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
     values.insert(u"hasUploads"_s, yesIf(isLocal));
     values.insert(u"areFoldersSeen"_s, yesIf(hasConfig && (!isLocal || (hasData && !uploads.isEmpty()))));
     return values;
@@ -102,6 +113,7 @@ DataPlan::Values DataPlan::databaseValues() const
     } else if (const Installation::Cluster *cluster = m_seen.ownCluster()) {
         values.insert(here);
         values.insert(u"dbPort"_s, QString::number(cluster->port));
+        values.insert(u"isDatabaseGuessed"_s, yesIf(m_isGuessed));
     } else if (file.ssh.database.isEmpty() ? !m_seen.postgres.isEmpty() : file.ssh.database == m_node.ssh) {
         values.insert(here);
         if (m_seen.databasePort > 0 && !m_seen.postgres.isEmpty())
@@ -197,7 +209,8 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
         if (own.contains(name))
             own[name] = QDir::cleanPath(own[name]);
     }
-    if (kind.isRestore() && own.value(u"backup"_s).isEmpty())
+    static const QRegularExpression NoBackup(uR"(\A\z|\.(gz|xz|zst|bz2|zip|sql|tar|part)\z)"_s);
+    if (kind.isRestore() && own.value(u"backup"_s).contains(NoBackup))
         return refuse(u"no-backup"_s);
 
     Values values = folderValues();
@@ -232,6 +245,10 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
     } else {
         remark(u"all-databases"_s);
     }
+    if (kind.isRestore() && !isDump && own[u"hasUploads"_s] != u"yes")
+        remark(u"store"_s);
+    if (!own.contains(u"databaseOn"_s) && m_state.file->ssh.database.isEmpty() && !m_node.ssh.isEmpty())
+        remark(u"no-login"_s);
     return {};
 }
 

@@ -39,6 +39,7 @@ private:
     const ClusterFacts &m_facts;
     TargetSettings m_node; ///< the first, on whose host the files are read
     Installation m_seen;
+    bool m_isGuessed = false; ///< the database in `m_seen`
 };
 
 } // namespace rollcall

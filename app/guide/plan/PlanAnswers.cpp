@@ -124,7 +124,7 @@ public:
             return {{say(QT_TRANSLATE_NOOP("Wording", "A backup leaves nothing to undo.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Is not needed"))};
         if (m_steps->kind().copiesData())
-            return {{say(QT_TRANSLATE_NOOP("Wording", "The present data is kept, so it can be rolled back. Users then "
+            return {{say(QT_TRANSLATE_NOOP("Wording", "The current data is kept, so it can be rolled back. Users then "
                                                       "lose what they wrote after the switch.")),
                      {},
                      Tone::Good},

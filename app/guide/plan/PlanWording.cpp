@@ -39,15 +39,20 @@ const char *sentenceOfObstacle(const QString &word)
                                       "container, set install.composeFiles in the cluster file.")},
         {u"patroni"_s, QT_TRANSLATE_NOOP("Wording", "Patroni manages this database, and would undo such a change. "
                                                     "Follow Patroni's own steps for a major upgrade.")},
-        {u"replicas"_s, QT_TRANSLATE_NOOP("Wording", "This database has replicas, which cannot follow a new major "
-                                                     "version. Upgrade them together by hand, or remove them first.")},
-        {u"unread"_s, QT_TRANSLATE_NOOP("Wording", "Rollcall does not know which PostgreSQL runs. Give it an ssh login "
-                                                   "for the server, or a login to the database.")},
+        {u"replicas"_s,
+         QT_TRANSLATE_NOOP("Wording", "This database has replicas, which cannot follow a new major "
+                                      "version. Upgrade all servers together by hand, or remove the replicas first.")},
+        {u"unread"_s,
+         QT_TRANSLATE_NOOP("Wording",
+                           "Rollcall does not know which PostgreSQL version is running. It needs a login to the "
+                           "database, or an ssh login for a server that has the database on its own host.")},
         {u"not-newer"_s, QT_TRANSLATE_NOOP("Wording", "PostgreSQL {from} is running, so there is no upgrade to {to}.")},
         {u"mount"_s,
+         QT_TRANSLATE_NOOP(
+             "Wording", "From 18 on, the image of PostgreSQL needs a different mount in the Compose file. Choose 17.")},
+        {u"no-backup"_s,
          QT_TRANSLATE_NOOP("Wording",
-                           "From 18 on, the image of PostgreSQL needs another mount in the Compose file. Choose 17.")},
-        {u"no-backup"_s, QT_TRANSLATE_NOOP("Wording", "Name the backup: its folder on the host, or a dump.")},
+                           "Name the backup: a complete backup's folder on the host, or a file that ends in .dump.")},
         {u"within"_s,
          QT_TRANSLATE_NOOP("Wording", "The backup would lie inside a folder that it copies. Choose another folder.")},
     };
@@ -79,10 +84,14 @@ const char *sentenceOfExtent(const QString &word)
                            "Only the database is restored. Uploads, plugins and the configuration stay as they are.")},
         {u"restore"_s,
          QT_TRANSLATE_NOOP("Wording",
-                           "The database, the uploads, the plugins and the settings go back to the time of the backup. "
-                           "This server keeps its address, its folders and its connection to the database.")},
-        {u"restore-cluster"_s, QT_TRANSLATE_NOOP("Wording", "The database and the uploads go back to the time of the "
-                                                            "backup. The nodes keep their configuration files.")},
+                           "The database, the settings and the backup's files replace the current ones. This server "
+                           "keeps its address, its folders and its connection to the database.")},
+        {u"restore-cluster"_s, QT_TRANSLATE_NOOP("Wording", "The database and the backup's uploads replace the current "
+                                                            "ones. The nodes keep their configuration files.")},
+        {u"store"_s, QT_TRANSLATE_NOOP("Wording", "Uploads in S3 or another object store stay as they are.")},
+        {u"no-login"_s,
+         QT_TRANSLATE_NOOP("Wording", "Rollcall did not find the database on the server's host. To let it run the "
+                                      "database's commands, set ssh.database in the cluster file.")},
         {u"all-databases"_s,
          QT_TRANSLATE_NOOP("Wording",
                            "Every database on this server is upgraded. Stop anything else that writes to it.")},
@@ -359,7 +368,7 @@ QString PlanWording::reason(const PlanReason &reason) const
                                 ? QT_TRANSLATE_NOOP("Wording", "Correct its key install in the cluster file.")
                                 : QT_TRANSLATE_NOOP("Wording", "Give it this key in the cluster file: {correction}")});
     if (reason.kind == PlanReason::Kind::MinimumUnmet && reason.values.contains(u"obstacle"_s))
-        text += u' ' + phrases.text({QT_TRANSLATE_NOOP("Wording", "Rollcall cannot guide that.")}) + u' ' +
+        text += u' ' + phrases.text({QT_TRANSLATE_NOOP("Wording", "Rollcall cannot guide you through that.")}) + u' ' +
                 phrases.text({sentenceOfObstacle(reason.values[u"obstacle"_s])});
     const QString sentence = filled(text, [&reason](QStringView name) {
         const QString value = reason.values.value(name.toString());

@@ -211,8 +211,10 @@ void Site::follow(ProcedureRequest &stage) const
         return;
     if (!host->node->install.composeFiles.isEmpty())
         set({}, u"dbService"_s, host->seen().databaseHost);
-    else if (isDirect(host->seen()))
+    else if (isDirect(host->seen()) || host->seen().ownCluster())
         set({}, u"databaseOn"_s, host->node->name);
+    if (!isDirect(host->seen()) && host->seen().ownCluster())
+        set({}, u"dbPort"_s, QString::number(host->seen().databasePort));
 }
 
 void Site::judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const

@@ -18,6 +18,7 @@ namespace rollcall {
 namespace {
 
 constexpr auto DumpOnHost = "cd / && sudo -u postgres pg_dump -Fc {dbName}"_L1;
+constexpr auto DumpAtPort = "cd / && sudo -u postgres env PGPORT={dbPort} pg_dump -Fc {dbName}"_L1;
 constexpr auto DumpInCompose =
     R"(sudo {compose} exec -T {dbService} sh -c 'pg_dump -U "$POSTGRES_USER" -Fc "$0"' {dbName})"_L1;
 /// The repository is that of the present container, so it fits the edition and any private registry.
@@ -80,7 +81,7 @@ std::vector<TrialInput> trialInputs(const Preparation &prepared)
     if (values[u"databaseIn"_s] == "compose"_L1)
         add(TrialInput::Kind::Dump, node, DumpInCompose);
     else
-        add(TrialInput::Kind::Dump, values[u"databaseOn"_s], DumpOnHost);
+        add(TrialInput::Kind::Dump, values[u"databaseOn"_s], values.contains(u"dbPort"_s) ? DumpAtPort : DumpOnHost);
     return inputs;
 }
 

@@ -212,7 +212,8 @@ Result<void> PlanValues::checkDataValues() const
         Rule{u"pgFrom pgTo dbPort"_s, uR"(\d{1,5})"_s, u"a number"_s},
         Rule{u"pgCluster newCluster dbTag dbService restoredDb replacedDb"_s, uR"(\w[\w.-]*)"_s, u"a plain name"_s},
         Rule{u"newDbFolder newDbPath"_s, uR"(\.?(/[\w .@+-]+)+)"_s, u"a path of letters, digits and . _ - @ +"_s},
-        Rule{u"backupFolder backup dataFolder"_s, uR"(/[^\p{C}]{1,300})"_s, u"a full path on the host"_s}};
+        Rule{u"backupFolder backup dataFolder"_s, uR"(/[^\p{C}]{1,300})"_s,
+             u"the full path of a folder or file on the host"_s}};
     for (const Rule &rule : rules) {
         const QRegularExpression form(QRegularExpression::anchoredPattern(rule.form));
         for (const QString &name : rule.names.split(u' ')) {

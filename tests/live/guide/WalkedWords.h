@@ -80,7 +80,7 @@ public:
     void expectLoss(qsizetype posts)
     {
         if (const QString said = lossToAccept(m_bench.rollout->state()).english();
-            !said.contains(u"posts: %1,"_s.arg(posts)) && !said.contains(u"unknown"))
+            !said.contains(u"so far %1 post"_s.arg(posts)) && !said.contains(u"unknown"))
             m_fault(u"users lose %1 posts, but it says: %2"_s.arg(posts).arg(said));
     }
 

@@ -173,6 +173,22 @@ class Scenes:
         self.assertEqual(self.end(guide), 0, guide.text[-3000:])
         self.assertEqual(self.user.failures(), [])
 
+    def test_a_rollback_waits_for_a_command_that_was_left_running(self):
+        self.open(2)
+        node = self.site.hosts['node1']
+        node.hold()
+        guide = self.run_it('restart', '--journal', self.journal)
+        wait_for(node.is_busy, 'the stop')
+        guide.process.send_signal(signal.SIGINT)
+        self.assertEqual(self.end(guide), 3)
+        guide = Guide(self.site, 'rollback', self.journal, '--run')
+        guide.see('the rollback begins once it has ended')
+        node.let_go()
+        guide.see(QUESTION)
+        guide.type('chat')
+        self.assertEqual(self.end(guide), 0, guide.text[-3000:])
+        self.assertEqual(node.jobs(), ['stop mattermost', 'start --no-block mattermost'])
+
     def test_after_a_failure_the_person_can_go_on_by_hand(self):
         self.open(2)
         self.site.hosts['node1'].hold('exit 1')

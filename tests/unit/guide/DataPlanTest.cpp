@@ -91,12 +91,27 @@ TEST(DataPlan, RefusesWhatWouldNotBeSafeInACommand)
         return DataSite({.procedure = u"backup"_s, .values = {{u"backupFolder"_s, folder}}}, OnDebian);
     };
     EXPECT_THAT(into(u"/opt/mattermost/data/../data/old/"_s).said(), HasSubstr("inside a folder that it copies"));
-    EXPECT_THAT(into(u"backups"_s).said(), HasSubstr("not a full path"));
+    EXPECT_THAT(into(u"backups"_s).said(), HasSubstr("not the full path"));
     EXPECT_THAT(into(u"/mnt/it's here"_s).commands(), HasSubstr(R"('/mnt/it'\''s here')"));
     EXPECT_THAT(DataSite(restoreOf({}), OnDebian).said(), HasSubstr("Name the backup"));
+    EXPECT_THAT(DataSite(restoreOf(u"/b/a.dump.gz"_s), OnDebian).said(), HasSubstr("ends in .dump"));
     ProcedureRequest forged = restoreOf(u"/b"_s);
     forged.values.insert(u"dbName"_s, u"a\"; DROP TABLE posts; --"_s);
     EXPECT_THAT(DataSite(forged, OnDebian).said(), HasSubstr("is not a database's name"));
+}
+
+TEST(DataPlan, AsksAboutADatabaseThatItCouldNotRead)
+{
+    const QString clusters =
+        u"Site.cluster=13 main 5432 down postgres /a /l\nSite.cluster=15 main 5544 online postgres /b /l\n"_s;
+    const DataSite site(restoreOf(u"/b"_s), clusters);
+    EXPECT_THAT(site.made.steps->value().step(u"confirm-database"_s)->exit.front().question.english().toStdString(),
+                HasSubstr("at port 5544"));
+    EXPECT_THAT(site.commands(), Not(HasSubstr("database$")));
+    const DataSite upgrade({.procedure = u"upgrade-with-downtime"_s, .to = u"10.11.3"_s},
+                           clusters + u"Site.database=localhost|mattermost|5544\nSite.postgres=15.8|900"_s);
+    EXPECT_THAT(upgrade.commands(),
+                AllOf(HasSubstr("env PGPORT=5544 pg_dump"), HasSubstr("PGPORT=5544 pg_restore -l")));
 }
 
 TEST(DataPlan, ADumpRestoresOnlyTheDatabase)
@@ -131,7 +146,7 @@ TEST(DataPlan, SaysWhyADatabaseCannotBeUpgraded)
     EXPECT_THAT(refusal(QString(OnDebian).replace(u"online"_s, u"online,patroni"_s)), HasSubstr("Patroni manages"));
     EXPECT_THAT(refusal(QString(OnDebian).replace(u"online"_s, u"online,recovery"_s)), HasSubstr("has replicas"));
     EXPECT_THAT(refusal(OnDebian, u"13"_s), HasSubstr("PostgreSQL 13 is running"));
-    EXPECT_THAT(refusal(InCompose, u"18"_s), HasSubstr("another mount"));
+    EXPECT_THAT(refusal(InCompose, u"18"_s), HasSubstr("different mount"));
     EXPECT_THAT(refusal({}), HasSubstr("does not know which PostgreSQL"));
 }
 
@@ -142,7 +157,7 @@ TEST(DataPlan, AnUpgradeThatNeedsANewerDatabaseOffersItFirst)
     EXPECT_EQ(std::ranges::count(blockers, u"17"_s, &Blocker::firstStage), 1);
     const DataSite managed(upgrade, QString(OnDebian).replace(u"online"_s, u"online,patroni"_s));
     EXPECT_EQ(std::ranges::count(blockersOf(managed.made), u"17"_s, &Blocker::firstStage), 0);
-    EXPECT_THAT(managed.said(), HasSubstr("Rollcall cannot guide that. Patroni"));
+    EXPECT_THAT(managed.said(), HasSubstr("Rollcall cannot guide you through that. Patroni"));
 }
 
 TEST(DataPlan, ThePlanKnowsTheLastBackup)
@@ -162,8 +177,8 @@ TEST(DataPlan, ThePlanKnowsTheLastBackup)
 TEST(DataPlan, TheLossIsCountedFromTheOutputAlone)
 {
     const auto judged = [](const QString &output) { return judgeProof(ProofKind::Losses, output, {}, {}); };
-    EXPECT_THAT(judged(u"Not in the backup: posts=1200 files=0 accounts=3\r\n"_s).evidence.english().toStdString(),
-                HasSubstr("posts: 1200, uploads: 0, accounts: 3"));
+    EXPECT_THAT(judged(u"Not in the backup: posts=1200 files=1 accounts=3\r\n"_s).evidence.english().toStdString(),
+                HasSubstr("1200 posts, 1 upload and 3 accounts"));
     EXPECT_THAT(judged(u"ERROR: no such table\nNot in the backup: unknown"_s).evidence.english().toStdString(),
                 HasSubstr("It is unknown"));
     EXPECT_FALSE(judged(u"$ psql || echo 'Not in the backup: unknown'"_s).isGood);
