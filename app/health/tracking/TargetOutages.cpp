@@ -66,6 +66,25 @@ void TargetTracker::forgetStranger()
     });
 }
 
+/// A node that is only reached through its proxy is away while that answers for it. What other probes got then says
+/// nothing once the node is back.
+void TargetTracker::endGatewayErrors(const Outcome &before, const Outcome &now)
+{
+    const auto isOfGateway = [](const Outcome &outcome) {
+        return !outcome.isFromNode && (outcome.status == 502 || outcome.status == 504);
+    };
+    if (!isOfGateway(before) || !now.answered() || now.status >= 500)
+        return;
+    std::erase_if(facts.outcomes, [&](const auto &entry) {
+        const auto spec = facts.specs.find(entry.first);
+        const bool isStale = isOfGateway(entry.second) && spec != facts.specs.end() && !spec->second->isIndependent &&
+                             !spec->second->isOfFile;
+        if (isStale)
+            endFacts(entry.first, false);
+        return isStale;
+    });
+}
+
 /// Ends everything that this probe has yielded: it becomes outdated, or is forgotten.
 void TargetTracker::endFacts(const QString &probe, bool isForgotten)
 {

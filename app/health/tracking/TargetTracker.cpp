@@ -207,7 +207,9 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         if (settings.isNode() && observation.spec->isPrimary && !observation.spec->isThorough && outcome.answered() &&
             known->second.kind == Outcome::Kind::Unexpected && known->second.status < 500)
             forgetStranger();
-        known->second = outcome;
+        const Outcome before = std::exchange(known->second, outcome);
+        if (settings.isNode() && observation.spec->isPrimary && !observation.spec->isThorough)
+            endGatewayErrors(before, outcome);
         if (auto &spec = facts.specs[probe]; !spec || *spec != *observation.spec)
             spec = observation.spec;
     }

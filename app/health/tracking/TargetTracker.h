@@ -70,6 +70,7 @@ private:
                       FoldResult &result);
     TimePoint silentSince(TimePoint failedAt) const;
     void forgetStranger();
+    void endGatewayErrors(const Outcome &before, const Outcome &now);
     void endOutage(TimePoint begin, TimePoint end);
     void endFacts(const QString &probe, bool isForgotten);
     /// Whether the meaning of a failed exchange has to wait for the second attempt, as it does when the target

@@ -144,6 +144,20 @@ TEST(Illness, ServerErrorOfTheUrlIsUnhealthyAndUnexpected)
     EXPECT_EQ(bench.findings(), lines());
 }
 
+TEST(Illness, WhatTheProxyAnsweredForANodeEndsWithItsReturn)
+{
+    Bench bench(1);
+    for (const QString &probe : {u"ping"_s, u"config.client"_s})
+        bench.observe(1, probe, bench.outcome(Outcome::Kind::Unexpected, 502));
+    bench.at(1);
+    bench.ping(1);
+    EXPECT_EQ(bench.findings(), lines());
+    bench.observe(1, u"config.client"_s, bench.outcome(Outcome::Kind::Unexpected, 502));
+    bench.at(2);
+    bench.ping(1);
+    EXPECT_EQ(bench.findings(), lines("warning answer.unexpected app1"));
+}
+
 TEST(Illness, HealthNotSaidIsUnknown)
 {
     Bench bench(1);
