@@ -18,6 +18,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto ProxyName = "proxy"_L1;
+constexpr auto OpenProblems = "nodes.findings"_L1;
 
 /// Whether a check asks a single server for a peer, or a free one for metrics or the tuning of a large site.
 bool isBeyondOneServer(const ClusterState &state, QLatin1StringView id)
@@ -74,8 +75,18 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
             checks.push_back(std::move(check));
         }
     }
-    if (matters == 0)
-        std::ranges::move(valueChecks(input), std::back_inserter(checks));
+    if (matters != 0)
+        return checks;
+    // Judged again, so that it leaves out what the checks after it have reported.
+    input.setTold(checks);
+    Verdict rest = std::ranges::find(nodeChecks(), OpenProblems, [](const AuditRow &row) {
+                       return QLatin1StringView(row.id);
+                   })->judge(input);
+    Check &open = *std::ranges::find(checks, OpenProblems, &Check::id);
+    open.result = rest.result;
+    open.message = std::move(rest.message);
+    open.evidence = std::move(rest.evidence);
+    std::ranges::move(valueChecks(input), std::back_inserter(checks));
     return checks;
 }
 

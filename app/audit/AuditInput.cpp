@@ -138,6 +138,19 @@ std::optional<Verdict> AuditInput::found(std::initializer_list<Code> codes) cons
     return std::nullopt;
 }
 
+void AuditInput::setTold(const std::vector<Check> &checks)
+{
+    for (const Check &check : checks) {
+        if (check.evidence.contains(u"finding") && check.result >= Grade::Warn)
+            m_told.append(check.message);
+    }
+}
+
+bool AuditInput::isTold(const Finding &finding) const
+{
+    return !m_told.isEmpty() && m_told.contains(m_wording.message(file(), finding));
+}
+
 void Tally::add(const TargetState &node, Grade result, const QString &shown, const QJsonValue &seen)
 {
     const bool isPlain = seen.isNull() || seen.isUndefined();

@@ -50,6 +50,9 @@ public:
     bool isSetAside(TargetId node) const;
     /// Whether it only says again that such nodes are down.
     bool isSetAside(const Finding &finding) const;
+    /// The findings that these checks have as their verdict then count as told.
+    void setTold(const std::vector<Check> &checks);
+    bool isTold(const Finding &finding) const;
 
     const ClusterState &state() const { return m_state; }
     const ClusterFile &file() const { return *m_state.file; }
@@ -77,6 +80,7 @@ private:
     Phrases m_phrases;
     std::vector<const TargetState *> m_nodes;
     std::vector<TargetId> m_setAside;
+    QStringList m_told; ///< messages
 };
 
 /// Combines per-node results into one verdict. The worst result counts, and the message names the nodes.

@@ -54,6 +54,8 @@ void addSupport(NodeValues &values, const TargetState &node, const QDate &today)
             values[u"database.least_major"_s] =
                 each[u"needs"][u"PostgreSQL"].toString(values.value(u"database.least_major"_s));
     }
+    const QVersionNumber running = QVersionNumber::fromString(node.version.value_or(QString()));
+    bool isObsolete = false;
     int newer = 0;
     for (const auto each : dataOf(files, node.settings.product).value(u"releases").toArray()) { // newest first
         const QJsonObject release = each.toObject();
@@ -65,8 +67,13 @@ void addSupport(NodeValues &values, const TargetState &node, const QDate &today)
             values[u"support.extended"_s] = release[u"extended"].toBool() ? u"true"_s : u"false"_s;
             values[u"support.behind"_s] = QString::number(newer);
         }
+        // The oldest releases have no date. Their support ended before that of the first one that has.
+        if (const QDate end = date(u"supportEnds"); end.isValid())
+            isObsolete = end < today && running < QVersionNumber::fromString(release[u"minor"].toString());
         newer += date(u"released") <= today ? 1 : 0;
     }
+    if (isObsolete && !running.isNull())
+        values[u"support.obsolete"_s] = u"true"_s;
 }
 
 void addDatabase(NodeValues &values, const AuditInput &input)

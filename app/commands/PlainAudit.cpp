@@ -5,6 +5,7 @@
 #include "commands/PlainReport.h"
 #include "health/state/SiteShape.h"
 #include "health/wording/Wording.h"
+#include "trust/HostAgreement.h"
 
 #include <algorithm>
 
@@ -56,15 +57,29 @@ QString questions(const ClusterState &state, const std::vector<Check> &checks, c
     const std::vector<OpenQuestion> open = openQuestions(state, checks);
     if (open.empty())
         return {};
+    const std::vector<HostMachine> machines = machinesWithSsh(*state.file);
     QStringList hosts;
-    for (const OpenQuestion &question : open)
+    QStringList withoutLogin;
+    for (const OpenQuestion &question : open) {
         hosts.append(Wording::plain(question.host, 64));
+        if (std::ranges::count(machines, question.host, &HostMachine::node) == 0 &&
+            (question.host != u"proxy" || state.file->ssh.proxy.isEmpty()))
+            withoutLogin.append(hosts.last());
+    }
     const QString text =
         u'\n' + wrapped(u"Some unknown checks need facts from these hosts: %1."_s.arg(hosts.join(u", "_s)), {});
+    QStringList ways;
+    if (withoutLogin == QStringList{u"proxy"_s})
+        ways << u"Add the proxy's login to the cluster file as ssh.proxy, and Rollcall reads it itself."_s;
+    else if (withoutLogin == hosts)
+        ways << u"Add an ssh login to the cluster file, and Rollcall reads them itself."_s;
+    else if (!withoutLogin.isEmpty())
+        ways << u"Add an ssh login for %1 to the cluster file."_s.arg(withoutLogin.join(u", "_s));
+    if (withoutLogin != hosts)
+        ways << u"A login that is there must work, needs your consent (rollcall trust), and may need sudo."_s;
+    ways << u"Or repeat the audit with --host-script FILE to save a read-only script that you can run there."_s;
     if (script.isEmpty())
-        return text +
-               u"Add an ssh login to the cluster file, and Rollcall reads them itself. Or repeat the audit with\n"
-               "--host-script FILE to save a read-only script that you can run there.\n"_s;
+        return text + wrapped(ways.join(u' '), {});
     return text + u"Run the script on each with its name, and pass the results with --host-output FILE:\n"
                   "  ssh HOST sh -s %1 < %2 > %3\n"_s.arg(shellWord(shellWord(hosts.first())),
                                                           shellWord(Wording::plain(script, 400)),

@@ -68,6 +68,13 @@ protected:
 
 } // namespace
 
+TEST_F(HostAuditTest, ALoginThatIsThereIsNotAskedFor)
+{
+    const std::string said = run({u"audit"_s})->out.simplified().toStdString();
+    EXPECT_THAT(said, HasSubstr("needs your consent (rollcall trust)"));
+    EXPECT_THAT(said, Not(HasSubstr("Add an ssh login")));
+}
+
 TEST_F(HostAuditTest, NothingRunsBeforeAPersonAgreed)
 {
     const auto audit = run({u"audit"_s, u"--json"_s});

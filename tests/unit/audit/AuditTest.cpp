@@ -65,7 +65,7 @@ const Fixture fixtures[] = {
     {"nodes.speed", Warn, [](AuditScenario &s) { s.bench.file.rules->slow = Milliseconds(1); }, oneUnasked},
     {"nodes.capacity", Fail, [](AuditScenario &s) { s.hostSays(1, "LoadAverage=0.80", "LoadAverage=9.50"); },
      withoutHosts},
-    {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").healthy = false; },
+    {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").components[0].ok = false; },
      [](AuditScenario &s) { s.isFirstSweep = true; }},
 
     {"cluster.enabled", Fail, [](AuditScenario &s) { s.set(2, "ClusterSettings.Enable", u"false"_s); }, withoutConfig},
@@ -215,6 +215,29 @@ TEST(Audit, AVersionOutOfSupportIsAWarning)
     const Check check = scenario.check(u"version.unsupported"_s);
     EXPECT_EQ(check.result, Warn);
     EXPECT_EQ(check.message.toStdString(), "Support for the version of app2 ended on 2026-08-15.");
+}
+
+TEST(Audit, WarnsOfAVersionThatIsOlderThanAllDatesOfSupport)
+{
+    AuditScenario scenario;
+    scenario.fact<IdentityFact>(2, "ping").version = u"6.6.0"_s;
+    const Check check = scenario.check(u"version.obsolete"_s);
+    EXPECT_EQ(check.result, Warn);
+    EXPECT_EQ(check.message.toStdString(), "The version of app2 is no longer supported.");
+}
+
+TEST(Audit, AFindingFailsOnlyTheCheckThatIsAboutIt)
+{
+    AuditScenario scenario;
+    for (const int node : {1, 2, 3})
+        scenario.fact<MembershipFact>(node, "cluster.status").members[1].configHash = u"h1"_s;
+    EXPECT_EQ(scenario.check(u"same.configuration"_s).result, Fail);
+    EXPECT_EQ(scenario.check(u"nodes.findings"_s).result, Check::Result::Pass);
+
+    scenario.fact<HealthFact>(3, "ping").components[0].ok = false;
+    const Check others = scenario.check(u"nodes.findings"_s);
+    EXPECT_EQ(others.result, Fail);
+    EXPECT_FALSE(others.message.contains(u"configuration")) << qPrintable(others.message);
 }
 
 TEST(Audit, ACompleteClusterPassesEveryCheck)
