@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/CommandStores.h"
 
+#include "secrets/SecretVault.h"
 #include "secrets/ServiceStores.h"
 
 #include <QDir>
@@ -20,7 +21,7 @@ CommandStores::CommandStores(const QString &path, std::chrono::milliseconds keyc
     }
     const QFileInfo file(path);
     const QDir saved(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + u"/rollcall/clusters"_s);
-    m_keychain = makeKeychainStore(keychainDeadline);
+    m_keychain = std::make_unique<SecretVault>(makeWritableKeychain(keychainDeadline), SecretVault::usualFolder());
     m_environment = !path.isEmpty() && file.absoluteDir() == saved
                         ? makeEnvironmentFileStore(saved.filePath(file.completeBaseName() + u".env"_s))
                         : makeEnvironmentStore();

@@ -2,7 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "secrets/SecretVault.h"
 
+#include "platform/SavedFile.h"
 #include "secrets/SecretText.h"
+#include "secrets/ServiceStores.h"
+
+#include <QDir>
+#include <QStandardPaths>
 
 namespace rollcall {
 
@@ -20,9 +25,52 @@ bool isAbsent(const Result<T> &result)
 
 } // namespace
 
-SecretVault::SecretVault(std::unique_ptr<WritableStore> keychain) : m_keychain(std::move(keychain))
+SecretVault::SecretVault(std::unique_ptr<WritableStore> keychain, QString folder)
+    : m_keychain(std::move(keychain)), m_folder(std::move(folder))
 {
     connect(this, &SecretVault::changed, this, [this](const QString &name) { m_lacking.remove(name); });
+}
+
+QString SecretVault::usualFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + u"/rollcall/secrets"_s;
+}
+
+QString SecretVault::pathOf(const QString &name) const
+{
+    return m_folder + u'/' + nameOfCopy(u"keychain"_s, name);
+}
+
+bool SecretVault::isInFile(const QString &name) const
+{
+    return !m_folder.isEmpty() && QFileInfo::exists(pathOf(name));
+}
+
+Result<void> SecretVault::writeFile(const QString &name, const Secret &secret)
+{
+    QDir().mkpath(m_folder);
+    QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    if (const Result<void> saved = savePrivateFile(pathOf(name), secret.reveal()); !saved)
+        return Error{saved.error().code, u"%1: %2"_s.arg(pathOf(name), saved.error().message)};
+    m_memory.erase(name);
+    return {};
+}
+
+Result<void> SecretVault::removeFile(const QString &name)
+{
+    if (QFile file(pathOf(name)); isInFile(name) && !file.remove())
+        return Error{u"file.unwritable"_s, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+    return {};
+}
+
+Result<void> SecretVault::keepInFile(const QString &name)
+{
+    if (!canKeepInFile(name))
+        return {};
+    Result<void> written = writeFile(name, m_memory.at(name));
+    if (written)
+        Q_EMIT changed(name);
+    return written;
 }
 
 void SecretVault::later(std::function<void()> call)
@@ -34,6 +82,8 @@ void SecretVault::find(const QString &name, std::function<void(Result<Secret>)> 
 {
     if (isInMemory(name))
         later([done, secret = m_memory.at(name)] { done(secret); });
+    else if (isInFile(name))
+        m_files->read(pathOf(name), std::move(done));
     else if (m_keychain)
         m_keychain->read(name, std::move(done));
     else
@@ -61,15 +111,17 @@ void SecretVault::keepInMemory(const QString &name, const Secret &secret)
 void SecretVault::write(const QString &name, const Secret &secret, std::function<void(Result<Place>)> done)
 {
     const auto written = [this, name, secret, answer = std::move(done)](const Result<void> &result) {
-        if (isAbsent(result)) {
+        if (isAbsent(result) && !isInFile(name)) {
             keepInMemory(name, secret);
             return answer(Place::Memory);
         }
-        if (!result)
-            return answer(result.error());
+        // A file that stayed would hide the keychain's value.
+        const Result<void> kept = result ? removeFile(name) : isAbsent(result) ? writeFile(name, secret) : result;
+        if (!kept)
+            return answer(kept.error());
         m_memory.erase(name);
         Q_EMIT changed(name);
-        answer(Place::Keychain);
+        answer(result ? Place::Keychain : Place::File);
     };
     if (m_keychain)
         m_keychain->write(name, secret, written);
@@ -79,11 +131,12 @@ void SecretVault::write(const QString &name, const Secret &secret, std::function
 
 void SecretVault::remove(const QString &name, WritableStore::Done done)
 {
-    const bool wasInMemory = m_memory.erase(name) > 0;
-    const auto removed = [this, name, wasInMemory, answer = std::move(done)](const Result<void> &result) {
-        if (result || wasInMemory)
+    const bool wasHere = m_memory.erase(name) > 0 || isInFile(name);
+    const auto removed = [this, name, wasHere, deleted = removeFile(name),
+                          answer = std::move(done)](const Result<void> &result) {
+        if (result || wasHere)
             Q_EMIT changed(name);
-        answer(wasInMemory && isAbsent(result) ? Result<void>() : result);
+        answer(!deleted || (wasHere && isAbsent(result)) ? deleted : result);
     };
     if (m_keychain)
         m_keychain->remove(name, removed);
@@ -93,16 +146,19 @@ void SecretVault::remove(const QString &name, WritableStore::Done done)
 
 void SecretVault::copy(const QString &from, const QString &to, WritableStore::Done done)
 {
-    find(from, [this, to, answer = std::move(done)](const Result<Secret> &secret) {
+    find(from, [this, to, hasFile = isInFile(from), answer = std::move(done)](const Result<Secret> &secret) {
         if (!secret)
             return answer(secret.error());
-        find(to, [this, to, answer, secret](const Result<Secret> &other) {
+        find(to, [this, to, hasFile, answer, secret](const Result<Secret> &other) {
             if (other && other.value() != secret.value())
                 return answer(Error{u"secret.exists"_s, SecretText::tr("another secret is already named %1").arg(to)});
             if (!other && !isAbsent(other) && other.error().code != "secret.missing"_L1)
                 return answer(other.error());
-            write(to, secret.value(),
-                  [answer](const Result<Place> &place) { answer(place ? Result<void>() : place.error()); });
+            write(to, secret.value(), [this, to, hasFile, answer](const Result<Place> &place) {
+                if (!place)
+                    return answer(place.error());
+                answer(hasFile ? keepInFile(to) : Result<void>());
+            });
         });
     });
 }

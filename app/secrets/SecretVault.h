@@ -10,25 +10,32 @@
 
 namespace rollcall {
 
-/// The keychain as the window uses it. Where there is none, secrets stay in memory until the program ends. Callbacks
-/// run as in SecretStore::read(); a caller that may be destroyed before the vault has to guard them.
+/// The keychain as the program uses it. Where there is none, secrets stay in memory until the program ends, unless the
+/// user chooses private files. Callbacks run as in SecretStore::read(); a caller that may be destroyed before the vault
+/// has to guard them.
 class SecretVault final : public QObject, public SecretStore
 {
     Q_OBJECT
 
 public:
-    enum class Place { Keychain, Memory };
+    enum class Place { Keychain, Memory, File };
 
-    /// Without `keychain` it behaves as on a desktop that has none.
-    explicit SecretVault(std::unique_ptr<WritableStore> keychain = nullptr);
+    /// Without `keychain` it behaves as on a desktop that has none. `folder`: for private files; empty: none are kept.
+    explicit SecretVault(std::unique_ptr<WritableStore> keychain = nullptr, QString folder = {});
+    static QString usualFolder();
 
-    /// Looks in memory first.
+    /// Looks in memory first, then for a private file.
     void read(const QString &name, std::function<void(Result<Secret>)> done) override;
-    /// Creates or replaces an entry, in memory if there is no keychain. One that is locked, denies access or does not
-    /// answer is an error (see WritableStore); the caller may then offer keepInMemory().
+    /// Creates or replaces an entry. Without a keychain it goes to its private file if it has one, or else to memory. A
+    /// keychain that is locked, denies access or does not answer is an error (see WritableStore); the caller may then
+    /// offer keepInMemory().
     void write(const QString &name, const Secret &secret, std::function<void(Result<Place>)> done);
     void keepInMemory(const QString &name, const Secret &secret);
     bool isInMemory(const QString &name) const { return m_memory.contains(name); }
+    bool canKeepInFile(const QString &name) const { return !m_folder.isEmpty() && isInMemory(name); }
+    /// Moves an entry from memory to an unencrypted file that only this user may read.
+    Result<void> keepInFile(const QString &name);
+    bool isInFile(const QString &name) const;
     /// Whether the entry was wanted(), and has not been supplied since.
     bool lacks(const QString &name) const { return m_lacking.contains(name); }
     /// Succeeds if there is no such entry.
@@ -46,8 +53,13 @@ Q_SIGNALS:
 private:
     void find(const QString &name, std::function<void(Result<Secret>)> done);
     void later(std::function<void()> call);
+    QString pathOf(const QString &name) const;
+    Result<void> writeFile(const QString &name, const Secret &secret);
+    Result<void> removeFile(const QString &name);
 
     std::unique_ptr<WritableStore> m_keychain;
+    QString m_folder;
+    std::unique_ptr<SecretStore> m_files = makeFileStore();
     std::map<QString, Secret> m_memory;
     QSet<QString> m_lacking;
 };

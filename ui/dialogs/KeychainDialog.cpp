@@ -82,6 +82,7 @@ void KeychainDialog::load()
         const QString purpose = m_purposeOf(name);
         const QString shown = Wording::plain(purpose == name ? name : u"%1 · %2"_s.arg(purpose, name), 200);
         m_list->addItem(m_secrets.vault().isInMemory(name) ? tr("%1 (in memory until Rollcall quits)").arg(shown)
+                        : m_secrets.vault().isInFile(name) ? tr("%1 (in a private file)").arg(shown)
                                                            : shown);
     }
     m_list->setCurrentRow(std::min(row, m_list->count() - 1));

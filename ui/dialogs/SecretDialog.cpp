@@ -34,10 +34,10 @@ SecretDialog::SecretDialog(const Theme &theme, SecretVault &vault, const QString
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
-    text->setText(!reason.isEmpty() ? reason
-                                    : tr("Paste the value for “%1”. It replaces the one in the keychain right away. "
-                                         "Without a keychain, it stays in memory until Rollcall quits.")
-                                          .arg(Wording::plain(name, 60)));
+    text->setText(
+        !reason.isEmpty()
+            ? reason
+            : tr("Paste the value for “%1”. It replaces the old one right away.").arg(Wording::plain(name, 60)));
     m_value->setEchoMode(QLineEdit::Password);
     m_value->setAccessibleName(tr("Token, password or key"));
     m_value->setPlaceholderText(m_value->accessibleName());

@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "secrets/SecretStore.h"
 
+#include "secrets/SecretVault.h"
 #include "support/PrintTo.h"
+#include "support/WaitFor.h"
 
 #include "support/HungMount.h"
 #include <QCoreApplication>
+#include <QDir>
 #include <QElapsedTimer>
 #include <QFile>
 #include <QTemporaryDir>
@@ -224,4 +227,29 @@ TEST_F(FileStoreTest, AnotherUsersFileIsRefused)
     EXPECT_EQ(refusal(path),
               (Error{u"secret.foreign"_s, u"the secret file %1 belongs to another user; it must belong to the one who "
                                           "runs this program"_s.arg(path)}));
+}
+
+TEST(PrivateFiles, OutlastTheProgramAndFollowChangesToTheirEntry)
+{
+    const QTemporaryDir home;
+    const QDir folder(home.filePath(u"secrets"_s));
+    SecretVault first(nullptr, folder.path());
+    first.keepInMemory(u"chat"_s, Secret("one"));
+    EXPECT_FALSE(folder.exists());
+    ASSERT_TRUE(first.keepInFile(u"chat"_s).ok());
+    EXPECT_FALSE(QFile::permissions(folder.path()) & (QFile::ExeGroup | QFile::ExeOther));
+
+    SecretVault vault(nullptr, folder.path());
+    EXPECT_EQ(ask(vault, u"chat"_s).value(), Secret("one"));
+    int succeeded = 0;
+    const auto count = [&succeeded](const auto &result) { succeeded += result.ok() ? 1 : 0; };
+    vault.write(u"chat"_s, Secret("two"), count);
+    ASSERT_TRUE(test::waitFor([&] { return succeeded == 1; }));
+    vault.copy(u"chat"_s, u"office"_s, count);
+    ASSERT_TRUE(test::waitFor([&] { return succeeded == 2; }));
+    vault.remove(u"chat"_s, count);
+    ASSERT_TRUE(test::waitFor([&] { return succeeded == 3; }));
+    EXPECT_EQ(ask(first, u"office"_s).value(), Secret("two"));
+    EXPECT_FALSE(ask(first, u"chat"_s).ok());
+    EXPECT_EQ(folder.entryList(QDir::Files | QDir::Hidden).size(), 1);
 }

@@ -20,19 +20,21 @@ using namespace Qt::StringLiterals;
 namespace rollcall {
 
 MissingSecretsCard::MissingSecretsCard(const Theme &theme, ClusterSecrets &secrets)
-    : Card(theme, tr("Missing secrets")), m_secrets(secrets), m_form(newDialogForm(theme)), m_status(new Label(theme))
+    : Card(theme, tr("Missing secrets")),
+      m_secrets(secrets),
+      m_text(new Label(theme)),
+      m_button(newButton({}, u"store"_s)),
+      m_form(newDialogForm(theme)),
+      m_status(new Label(theme))
 {
     setObjectName(u"missingSecrets"_s);
     setTone(Tone::Warning);
-    body()->addWidget(new Label(theme, Label::Role::Body,
-                                tr("This cluster needs secrets that are not in your keychain. Without a keychain, they "
-                                   "stay in memory until Rollcall quits.")));
+    body()->addWidget(m_text);
     body()->addLayout(m_form);
     body()->addWidget(m_status);
     m_status->hide();
-    QPushButton *button = newButton(tr("Store"), u"store"_s, ButtonRole::Primary);
-    body()->addWidget(button, 0, Qt::AlignLeft);
-    connect(button, &QPushButton::clicked, this, &MissingSecretsCard::store);
+    body()->addWidget(m_button, 0, Qt::AlignLeft);
+    connect(m_button, &QPushButton::clicked, this, [this] { m_fields.isEmpty() ? keepInFiles() : store(); });
     hide();
 }
 
@@ -85,13 +87,22 @@ QString MissingSecretsCard::purposeOf(const ClusterFile &file, const SecretRefer
 
 void MissingSecretsCard::showCluster(ClusterKey cluster, const ClusterFile &file)
 {
-    QStringList missing = m_secrets.names(cluster);
+    QStringList missing = m_inMemory = m_secrets.names(cluster);
+    m_inMemory.removeIf([this](const QString &name) { return !m_secrets.vault().canKeepInFile(name); });
     missing.removeIf([this](const QString &name) { return !m_secrets.vault().lacks(name); });
     for (const QString &name : m_fields.keys()) {
         if (!missing.contains(name))
             m_form->removeRow(m_fields.take(name));
     }
-    setVisible(!missing.isEmpty());
+    const bool asks = !missing.isEmpty();
+    titleLabel()->setText(asks ? tr("Missing secrets") : tr("Secrets in memory"));
+    m_text->setText(
+        asks ? tr("This cluster needs secrets that are not in your keychain.")
+             : tr("No keychain holds them, so you must enter them after each start, and commands cannot "
+                  "use them. Private files avoid that. They are not encrypted, but only you can read them."));
+    m_button->setText(asks ? tr("Store") : tr("Keep in Private Files"));
+    setButtonRole(m_button, asks ? ButtonRole::Primary : ButtonRole::Plain);
+    setVisible(asks || !m_inMemory.isEmpty());
     for (const QString &name : std::as_const(missing)) {
         if (m_fields.contains(name))
             continue;
@@ -103,6 +114,17 @@ void MissingSecretsCard::showCluster(ClusterKey cluster, const ClusterFile &file
         field->setAccessibleName(label->text());
         m_form->addRow(label, field);
         connect(field, &QLineEdit::returnPressed, this, &MissingSecretsCard::store);
+    }
+}
+
+void MissingSecretsCard::keepInFiles()
+{
+    m_status->hide();
+    for (const QString &name : std::as_const(m_inMemory)) {
+        if (const Result<void> kept = m_secrets.vault().keepInFile(name); !kept) {
+            m_status->show();
+            speech::setStatus(*m_status, tr("Not stored: %1").arg(plainText(kept.error().message, 300)));
+        }
     }
 }
 

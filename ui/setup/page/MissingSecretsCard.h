@@ -7,11 +7,12 @@
 
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QPushButton>
 
 namespace rollcall {
 
-/// Asks for the keychain entries that a cluster file names and this user lacks, each by what it is for. Hidden while
-/// there are none.
+/// Asks for the keychain entries that a cluster file names and this user lacks, each by what it is for, and then offers
+/// private files for those that only memory holds. Hidden while there are neither.
 class MissingSecretsCard final : public Card
 {
     Q_OBJECT
@@ -25,8 +26,12 @@ public:
 
 private:
     void store();
+    void keepInFiles();
 
     ClusterSecrets &m_secrets;
+    QStringList m_inMemory;
+    Label *m_text;
+    QPushButton *m_button;
     QFormLayout *m_form;
     Label *m_status;
     QMap<QString, QLineEdit *> m_fields; ///< by entry
