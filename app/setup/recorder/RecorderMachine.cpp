@@ -3,9 +3,13 @@
 #include "setup/recorder/RecorderMachine.h"
 
 #include "cluster/ExtraSettings.h"
+#include "cluster/FieldForms.h"
+#include "health/state/ClusterState.h"
+#include "host/AccessLogCommands.h"
 #include "net/Ssh.h"
 #include "trust/HostAgreement.h"
 
+#include <QHostAddress>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
@@ -105,12 +109,35 @@ void RecorderMachine::look(const Done<RecorderSurvey> &done)
                             .preparedFor = answers.value(u"prepared"_s),
                             .replaced = answers.values(u"replaces"_s),
                             .recorded = answers.values(u"records"_s),
+                            .addresses = answers.value(u"addresses"_s).split(u' ', Qt::SkipEmptyParts),
                             .stamp = answers.value(u"stamp"_s),
                             .hasFile = answers.contains(u"present"_s),
                             .isEdited = answers.contains(u"edited"_s),
                             .isActive = answers.contains(u"active"_s),
                             .lingers = m_lingers});
     });
+}
+
+QString RecorderMachine::nodeBeside(const RecorderSurvey &survey, const ClusterState &state) const
+{
+    const auto hostOf = [](const QString &login) {
+        const auto read = readJumpHost(login);
+        return read ? read->destination.section(u'@', -1) : QString();
+    };
+    const auto isOwn = [&](const QString &host) {
+        return !host.isEmpty() && (host == hostOf(m_place.login) || survey.addresses.contains(host));
+    };
+    for (const TargetStatePtr &node : state.targets) {
+        const TargetSettings &settings = node->settings;
+        const QString &address = node->facts.peerAddress;
+        const QString host = dialledUrl(settings.url, settings.connectTo).host();
+        const bool isHere = m_place.isLocal() && state.file->jumpHost.isEmpty() && !state.file->kubernetes &&
+                            (host == u"localhost" || QHostAddress(host).isLoopback());
+        if (settings.isNode() && !state.file->extras->heartbeat &&
+            (isHere || isOwn(host) || isOwn(address) || isOwn(hostOf(settings.ssh))))
+            return settings.name;
+    }
+    return {};
 }
 
 void RecorderMachine::prepare(const RecorderSurvey &survey, const RecorderCopy &copy, const Done<void> &done)
@@ -145,8 +172,10 @@ void RecorderMachine::verify(const ClusterFile &file, const Done<std::vector<Lin
     constexpr int AtOnce = 4; // as in LoginTest
     QByteArray commands;
     std::set<QString> logins;
-    for (const HostMachine &machine : machinesWithSsh(file)) {
-        if (logins.insert(machine.login).second)
+    std::vector<HostMachine> machines = machinesWithSsh(file);
+    machines.push_back(accessLogMachineOf(file));
+    for (const HostMachine &machine : machines) {
+        if (!machine.login.isEmpty() && logins.insert(machine.login).second)
             commands +=
                 "try_login " +
                 shellLine(QStringList{machine.node} + remoteShellArguments(u"ssh"_s, machine.login, machine.jumpHost))
@@ -157,6 +186,10 @@ void RecorderMachine::verify(const ClusterFile &file, const Done<std::vector<Lin
     run(commands, 5min, [this, done](const Result<Answers> &result) {
         if (!result)
             return done(result.error());
+        m_unreached.clear();
+        for (const QString &failure : result.value().values(u"login"_s))
+            m_unreached << failure.section(u": "_s, 0, 0);
+        m_unreached.sort();
         std::vector<Line> lines;
         addService(lines, result.value());
         addSight(lines, result.value());
@@ -208,6 +241,9 @@ void RecorderMachine::addSight(std::vector<Line> &lines, const Answers &answers)
         lines.push_back({Mark::Skipped, tr("Not checked from there: %1").arg(gaps.join(u", "))});
     for (const QString &failure : answers.values(u"login"_s))
         lines.push_back({Mark::Warning, tr("The recorder cannot log in to %1").arg(failure.trimmed())});
+    if (answers.contains(u"login"_s))
+        lines.push_back({Mark::Skipped, tr("It needs its own ssh key and the host keys to read the access log, and to "
+                                           "find out why a node is down.")});
 }
 
 void RecorderMachine::addAlerts(std::vector<Line> &lines, const Answers &answers)

@@ -9,6 +9,8 @@
 
 namespace rollcall {
 
+struct ClusterState;
+
 /// What a machine has, before anything is changed there.
 struct RecorderSurvey
 {
@@ -16,12 +18,13 @@ struct RecorderSurvey
     QVersionNumber version;
     QString user;
     QString file;
-    QString secrets;      ///< their folder
-    QString page;         ///< the status page that Setup has set there
-    QString preparedFor;  ///< the name of the cluster; empty if Setup has not prepared it
-    QStringList replaced; ///< files in the way that Setup did not write
-    QStringList recorded; ///< the names of all enabled services
-    QString stamp;        ///< changes with the files
+    QString secrets;       ///< their folder
+    QString page;          ///< the status page that Setup has set there
+    QString preparedFor;   ///< the name of the cluster; empty if Setup has not prepared it
+    QStringList replaced;  ///< files in the way that Setup did not write
+    QStringList recorded;  ///< the names of all enabled services
+    QStringList addresses; ///< its host name too
+    QString stamp;         ///< changes with the files
     bool hasFile = false;
     bool isEdited = false; ///< since Setup wrote the file
     bool isActive = false;
@@ -60,6 +63,10 @@ public:
     void undo(const Done<bool> &done);
     /// As of the last call that ended.
     bool lingers() const { return m_lingers; }
+    /// The hosts to which it could not log in, as of the last verify().
+    const QStringList &unreached() const { return m_unreached; }
+    /// The node that runs on this machine, if no heartbeat would tell that both have failed.
+    QString nodeBeside(const RecorderSurvey &survey, const ClusterState &state) const;
 
 private:
     using Answers = QMultiMap<QString, QString>;
@@ -75,6 +82,7 @@ private:
     QString m_path;
     std::unique_ptr<SshCall> m_call;
     bool m_lingers = false;
+    QStringList m_unreached;
 };
 
 } // namespace rollcall

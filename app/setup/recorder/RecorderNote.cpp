@@ -5,6 +5,7 @@
 #include "platform/SavedFile.h"
 
 #include <QDir>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -20,7 +21,9 @@ std::optional<RecorderNote> RecorderNote::load(const QString &path)
         return std::nullopt;
     return RecorderNote{{note[u"login"].toString(), note[u"name"].toString(), note[u"page"].toString()},
                         note[u"digest"].toString(),
-                        note[u"lingers"].toBool()};
+                        note[u"lingers"].toBool(),
+                        note[u"nodeBeside"].toString(),
+                        note[u"unreached"].toVariant().toStringList()};
 }
 
 Result<void> RecorderNote::save(const QString &path) const
@@ -29,7 +32,9 @@ Result<void> RecorderNote::save(const QString &path) const
                            {u"name"_s, place.name},
                            {u"page"_s, place.page},
                            {u"digest"_s, digest},
-                           {u"lingers"_s, lingers}};
+                           {u"lingers"_s, lingers},
+                           {u"nodeBeside"_s, nodeBeside},
+                           {u"unreached"_s, QJsonArray::fromStringList(unreached)}};
     QDir().mkpath(QFileInfo(path).path());
     return savePrivateFile(path, QJsonDocument(note).toJson());
 }

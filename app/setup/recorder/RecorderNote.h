@@ -4,6 +4,7 @@
 
 #include "base/Result.h"
 
+#include <QStringList>
 #include <optional>
 
 namespace rollcall {
@@ -14,6 +15,7 @@ struct RecorderPlace
     QString name;  ///< of the service, and of the cluster file there
     QString page;  ///< path of the status page; empty: none
 
+    bool operator==(const RecorderPlace &) const = default;
     bool isLocal() const { return login.isEmpty(); }
     bool isSameService(const RecorderPlace &other) const { return login == other.login && name == other.name; }
 };
@@ -25,6 +27,10 @@ struct RecorderNote
     QString digest; ///< see RecorderCopy
     /// When last seen. A later test would not notice, because its own login starts the service.
     bool lingers = true;
+    QString nodeBeside = {};    ///< see RecorderMachine
+    QStringList unreached = {}; ///< likewise
+
+    bool operator==(const RecorderNote &) const = default;
 
     static std::optional<RecorderNote> load(const QString &path);
     Result<void> save(const QString &path) const;

@@ -17,7 +17,8 @@ public:
 
     bool isLocal() const { return m_machine != nullptr; }
     bool isOutdated() const { return m_isOutdated; }
-    bool lingers() const { return m_survey ? m_survey->lingers : m_lingered; }
+    /// Sentences about what a running recorder would miss.
+    QStringList warnings() const;
     /// Only for this computer, once it has answered.
     const std::optional<RecorderSurvey> &survey() const { return m_survey; }
 
@@ -28,7 +29,7 @@ private:
     std::unique_ptr<RecorderCopy> m_copy;
     std::unique_ptr<RecorderMachine> m_machine;
     std::optional<RecorderSurvey> m_survey;
-    bool m_lingered = true;
+    RecorderNote m_note; ///< empty if it is about another recorder
     bool m_isOutdated = false;
 };
 

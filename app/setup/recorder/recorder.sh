@@ -85,6 +85,7 @@ look() {
   [ ! "$units" ] || say systemd
   say file "$file"
   say machine "$(cat /proc/sys/kernel/random/boot_id) $(uname -n)"
+  say addresses "$(uname -n) $(hostname -I 2>/dev/null)"
   say secrets "$secrets"
   say page "$(noted page.path)"
   say stamp "$(stamp)"

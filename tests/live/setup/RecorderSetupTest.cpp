@@ -193,7 +193,7 @@ TEST_F(RecorderSetupTest, OnThisComputerItNeedsNoKeychainAndKeepsTheFile)
     recorder().findChild<QCheckBox *>()->click();
     enter();
     ASSERT_TRUE(choose(u"prepare"_s) && choose(u"done"_s));
-    ASSERT_TRUE(isDone(u"recorder"_s));
+    ASSERT_TRUE(test::waitFor([this] { return recorder().row().text == u"It would fail together with app1."; }));
     EXPECT_TRUE(wasTested("/first"));
     EXPECT_FALSE(contentOf(home + u"/journal").contains("keychain"));
     EXPECT_EQ(contentOf(path), original);
@@ -203,6 +203,22 @@ TEST_F(RecorderSetupTest, OnThisComputerItNeedsNoKeychainAndKeepsTheFile)
     ASSERT_TRUE(saveFile(path, QByteArray(original).replace("60s", "50s")));
     ASSERT_TRUE(clusters.reload(window.currentCluster()));
     EXPECT_TRUE(says(recorder(), u"has changed"_s));
+}
+
+TEST_F(RecorderSetupTest, OnAWatchedServerAndWithoutItsOwnKeyItHasTwoWarnings)
+{
+    ASSERT_TRUE(
+        saveFile(path, contentOf(path).replace(R"("name": "app2",)", R"("name": "app2", "ssh": "root@monitor",)")));
+    ASSERT_TRUE(clusters.agree(hostAgreementsFor(saved())) && clusters.reload(window.currentCluster()));
+    ASSERT_TRUE(saveFile(home + u"/bin/ssh", "#!/bin/sh\necho 'Permission denied (publickey).' >&2; exit 255"));
+    QFile::setPermissions(home + u"/bin/ssh", QFile::ReadOwner | QFile::ExeOwner);
+    enterLogin();
+    ASSERT_TRUE(says(recorder(), u"app2 runs on this machine too"_s));
+    takePicture(u"recorder-beside"_s);
+    ASSERT_TRUE(choose(u"prepare"_s) && choose(u"done"_s));
+    EXPECT_TRUE(says(recorder(), u"It would fail together with app2. It cannot log in to app2."_s));
+    EXPECT_EQ(recorder().row().status, SetupRow::Status::Trouble);
+    takePicture(u"recorder-warnings"_s);
 }
 
 TEST_F(RecorderSetupTest, AMachineThatCannotRecordIsLeftAlone)

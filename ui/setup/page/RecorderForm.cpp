@@ -23,6 +23,7 @@ namespace rollcall {
 
 RecorderForm::RecorderForm(const Parts &parts, QString path, QString notePath)
     : SetupForm(parts, tr("Continue")),
+      m_state(parts.state),
       m_path(std::move(path)),
       m_notePath(std::move(notePath)),
       m_note(RecorderNote::load(m_notePath)),
@@ -115,7 +116,7 @@ void RecorderForm::passed()
         if (!survey)
             return showFailure(survey.error().message);
         m_survey = survey.value();
-        noteLingering();
+        noteStanding(false);
         if (m_page->text().isEmpty() && !m_page->isModified())
             m_page->setText(m_survey.page);
         if (m_survey.hasFile && !place().isLocal() && !isOwn())
@@ -125,10 +126,15 @@ void RecorderForm::passed()
     });
 }
 
-void RecorderForm::noteLingering()
+void RecorderForm::noteStanding(bool isVerified)
 {
-    if (isOwn() && std::exchange(m_note->lingers, m_machine->lingers()) != m_machine->lingers() &&
-        m_note->save(m_notePath))
+    if (!isOwn())
+        return;
+    const RecorderNote former = *m_note;
+    m_note->lingers = m_machine->lingers();
+    m_note->nodeBeside = m_machine->nodeBeside(m_survey, *m_state);
+    m_note->unreached = isVerified ? m_machine->unreached() : former.unreached;
+    if (m_note != former && m_note->save(m_notePath))
         Q_EMIT prepared();
 }
 
@@ -189,6 +195,10 @@ void RecorderForm::review()
     }
     const bool isNew = m_survey.preparedFor.isEmpty();
     QStringList warnings = adapted.notes;
+    if (const QString node = m_machine->nodeBeside(m_survey, *m_state); !node.isEmpty())
+        warnings.prepend(tr("%1 runs on this machine too. If the machine fails, nobody is alerted. Choose another "
+                            "machine, or add a heartbeat.")
+                             .arg(node));
     QStringList replaced = m_survey.replaced;
     if (isNew && (m_survey.isActive || m_survey.recorded.contains(place().name)))
         replaced << u"rollcall-record@"_s + place().name;
@@ -249,7 +259,7 @@ void RecorderForm::verify()
         offer(
             tr("Done"), u"done"_s, [this] { Q_EMIT saved(); }, ButtonRole::Primary);
         offer(tr("Test Again"), u"verify"_s, [this] { verify(); });
-        noteLingering();
+        noteStanding(result.ok());
         Q_EMIT prepared();
     });
 }

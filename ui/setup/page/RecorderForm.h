@@ -36,7 +36,7 @@ private:
     std::vector<Agreement> agreements(const ClusterFile &file) const override;
 
     void startOver();
-    void noteLingering();
+    void noteStanding(bool isVerified);
     void offerChoices();
     void readSecrets();
     void review();
@@ -54,6 +54,7 @@ private:
     void offer(const QString &text, const QString &name, const std::function<void()> &act,
                ButtonRole role = ButtonRole::Plain);
 
+    ClusterStatePtr m_state;
     QString m_path;
     QString m_notePath;
     std::optional<RecorderNote> m_note;
