@@ -3,6 +3,7 @@
 #include "setup/ClusterSaver.h"
 
 #include <QDir>
+#include <QHostAddress>
 #include <QPointer>
 #include <QRandomGenerator>
 #include <QRegularExpression>
@@ -20,6 +21,11 @@ QString ClusterSaver::fileNameOf(const QString &name)
 void ClusterSaver::save(ClusterFile file, const QString &path, const TypedCredential &credential,
                         SecretVault::Place place)
 {
+    // Older servers do not tell their host name, and no headline should begin with an address.
+    if (const QString name = fileNameOf(file.name); file.nodes.size() == 1 &&
+                                                    !QHostAddress(file.nodes.front().name).isNull() &&
+                                                    !name.isEmpty() && name.compare(u"proxy", Qt::CaseInsensitive) != 0)
+        file.nodes.front().name = name;
     if (credential.secret.isEmpty())
         return writeFile(file, path, {});
     // Random, so that it never replaces the secret of another cluster with this name.

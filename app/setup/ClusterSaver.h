@@ -21,6 +21,7 @@ public:
     /// A cluster's name as part of a file's.
     static QString fileNameOf(const QString &name);
 
+    /// A single server that is known only by its IP address gets the cluster's name.
     void save(ClusterFile file, const QString &path, const TypedCredential &credential, SecretVault::Place place);
     /// Whether it waits for the keychain.
     bool isBusy() const { return !m_awaited.isEmpty(); }

@@ -89,8 +89,11 @@ void MemberLookup::list(const Secret &token, bool isSession)
         if (isRead)
             m_found.members = membersOf(json.array());
         m_found.isRead = isRead;
-        const QString message = isRead ? tr("Nodes in the member list: %1.").arg(m_found.members.size())
-                                       : tr("The member list cannot be read (%1).").arg(troubleOf(result));
+        QString message = !isRead     ? tr("The member list cannot be read (%1).").arg(troubleOf(result))
+                          : isSession ? tr("The login works.")
+                                      : tr("The token works.");
+        if (!m_found.members.empty()) // a single server lists nobody
+            message += u' ' + tr("Nodes in the member list: %1.").arg(m_found.members.size());
         if (!isSession)
             return finish(message);
         send(u"/users/logout"_s, "{}", [this, message](HttpResult &&ended) {

@@ -98,36 +98,15 @@ SetupRow canaryRow(const ClusterState &state)
     return row;
 }
 
-SetupRow accessLogRow(const ClusterState &state)
-{
-    const ClusterFile &file = *state.file;
-    const AccessLogSettings &log = file.extras->accessLog;
-    const bool hasWay =
-        !log.file.isEmpty() || !file.ssh.proxy.isEmpty() || (file.nodes.size() == 1 && file.nodes.front().ssh);
-    if (!file.hasProxy() || !log.enabled || !hasWay)
-        return {RowKind::AccessLog, RowStatus::Open, SetupRow::tr("Needs ssh to the proxy, or a local file")};
-    const QJsonObject topic = state.target(file.proxyId()).facts.inspected[u"access"].toObject();
-    const QString status = topic[u"status"].toString();
-    if (status.isEmpty())
-        return {RowKind::AccessLog, RowStatus::Unproven, SetupRow::tr("Not confirmed yet")};
-    if (status == u"read")
-        return {RowKind::AccessLog, RowStatus::Done, SetupRow::tr("Read and understood")};
-    if (status == u"not_agreed")
-        return {RowKind::AccessLog, RowStatus::Trouble, SetupRow::tr("Needs your consent"), {}, !log.file.isEmpty()};
-    return {RowKind::AccessLog,
-            status == u"sampled"  ? RowStatus::Done
-            : status == u"failed" ? RowStatus::Unproven
-                                  : RowStatus::Trouble,
-            words::capital(accessLogNote(topic, words::wording()))};
-}
+/// Up to 0.5 the access log had a row of its own, which users may have declined.
+constexpr auto FormerLogRow = "accessLog"_L1;
 
 /// The id of the row that would close this gap; empty if it is a fault rather than a lack of access.
 QString rowThatCloses(const Coverage &coverage)
 {
-    static const QMap<Gap, RowKind> rows{
-        {Gap::NoToken, RowKind::Credential},        {Gap::NoLogin, RowKind::Credential},
-        {Gap::NoDatabaseLogin, RowKind::Database},  {Gap::NoPublicUrl, RowKind::Proxy},
-        {Gap::AccessLogStatus, RowKind::AccessLog}, {Gap::NoLogAccess, RowKind::Hosts}};
+    static const QMap<Gap, RowKind> rows{{Gap::NoToken, RowKind::Credential},       {Gap::NoLogin, RowKind::Credential},
+                                         {Gap::NoDatabaseLogin, RowKind::Database}, {Gap::NoPublicUrl, RowKind::Proxy},
+                                         {Gap::AccessLogStatus, RowKind::Hosts},    {Gap::NoLogAccess, RowKind::Hosts}};
     if (coverage.aspect == Aspect::Metrics)
         return SetupRow{RowKind::Metrics}.id();
     return coverage.gap && rows.contains(*coverage.gap) ? SetupRow{rows[*coverage.gap]}.id() : QString();
@@ -228,8 +207,6 @@ std::vector<SetupRow> SetupRow::of(const ClusterState &state)
         rows.push_back(credentialRow(state));
     if (profileOf(file.product).access.contains(u"canary"))
         rows.push_back(canaryRow(state));
-    if (!file.kubernetes && !profileOf(file.product).isAnyServer)
-        rows.push_back(accessLogRow(state));
     for (const Coverage &coverage : wantedCoverage(state, {})) {
         if (coverage.aspect == Aspect::Metrics)
             rows.push_back(metricsRow(state, coverage));
@@ -249,13 +226,41 @@ std::vector<SetupRow> SetupRow::of(const ClusterState &state)
     return rows;
 }
 
+void SetupRow::addAccessLog(const ClusterState &state, const QStringList &declined)
+{
+    const ClusterFile &file = *state.file;
+    const AccessLogSettings &log = file.extras->accessLog;
+    if (!log.enabled || profileOf(file.product).isAnyServer || declined.contains(FormerLogRow) ||
+        (log.file.isEmpty() && status <= Status::Trouble))
+        return;
+    const QJsonObject topic =
+        file.hasProxy() ? state.target(file.proxyId()).facts.inspected[u"access"].toObject() : QJsonObject();
+    const QString reading = topic[u"status"].toString();
+    text += u'\n';
+    if (!file.hasProxy())
+        text += tr("The access log needs the proxy's address");
+    else if (log.file.isEmpty() && file.ssh.proxy.isEmpty() && file.nodes.size() > 1)
+        text += tr("The access log needs a login on the proxy");
+    else if (reading.isEmpty())
+        text += tr("The access log has not been read yet");
+    else if (reading == u"read")
+        text += tr("The access log is being read");
+    else if (reading == u"not_agreed")
+        text += tr("The access log needs your consent");
+    else
+        text += tr("Access log: %1").arg(accessLogNote(topic, words::wording()));
+    awaitsConsent = reading == u"not_agreed" && !log.file.isEmpty();
+    if (!QStringList{{}, u"read"_s, u"sampled"_s, u"failed"_s}.contains(reading))
+        status = Status::Trouble;
+}
+
 std::optional<SetupRow::Kind> SetupRow::next(const std::vector<SetupRow> &rows)
 {
-    // Metrics show what users get, so the other witnesses can wait.
+    // Metrics show what users get, so the canary can wait.
     const bool hasMetrics = std::ranges::any_of(
         rows, [](const SetupRow &row) { return row.kind == Kind::Metrics && row.status != Status::Open; });
     const auto first = std::ranges::min_element(rows, {}, [hasMetrics](const SetupRow &row) {
-        return std::pair(row.isSettled(), hasMetrics && (row.kind == Kind::Canary || row.kind == Kind::AccessLog));
+        return std::pair(row.isSettled(), hasMetrics && row.kind == Kind::Canary);
     });
     return first == rows.end() || first->isSettled() ? std::nullopt : std::optional(first->kind);
 }
@@ -265,7 +270,8 @@ std::vector<Coverage> SetupRow::wantedCoverage(const ClusterState &state, const 
     std::vector<Coverage> aspects = coverageOf(state);
     std::erase_if(aspects, [&](const Coverage &each) {
         return declined.contains(rowThatCloses(each)) || (each.aspect == Aspect::Metrics && isFreeServer(state)) ||
-               (each.aspect == Aspect::Membership && isSingleServer(state));
+               (each.aspect == Aspect::Membership && isSingleServer(state)) ||
+               (each.gap == Gap::AccessLogStatus && declined.contains(FormerLogRow));
     });
     return aspects;
 }
@@ -289,16 +295,16 @@ QString SetupRow::foundSite(const ClusterState &state)
 
 QString SetupRow::id() const
 {
-    return u"nodes token canary accessLog metrics proxy database hosts alerts recorder"_s.split(u' ').at(int(kind));
+    return u"nodes token canary metrics proxy database hosts alerts recorder"_s.split(u' ').at(int(kind));
 }
 
 QString SetupRow::title(const ClusterFile &file) const
 {
-    return QStringList{tr("Nodes"),    takesLogin(file) ? tr("Login") : tr("Token"),
-                       tr("Canary"),   tr("Access log"),
-                       tr("Metrics"),  tr("Proxy"),
-                       tr("Database"), tr("Hosts, over ssh"),
-                       tr("Alerts"),   tr("Recorder")}
+    return QStringList{tr("Nodes"),           takesLogin(file) ? tr("Login") : tr("Token"),
+                       tr("Canary"),          tr("Metrics"),
+                       tr("Proxy"),           tr("Database"),
+                       tr("Hosts, over ssh"), tr("Alerts"),
+                       tr("Recorder")}
         .at(int(kind));
 }
 
@@ -311,13 +317,13 @@ QString SetupRow::gain(const ClusterFile &file) const
                        : hasMembers        ? tr("Members, settings, plugins and jobs")
                                            : tr("Whether all nodes run the same software"),
                        tr("Whether posting works, even when nobody posts"),
-                       tr("Which requests of users succeed or fail"),
                        tr("What users experience, and the load"),
                        isOne        ? tr("Whether users reach the server")
                        : hasMembers ? tr("Whether users reach every node")
                                     : tr("Whether users reach the cluster"),
                        tr("Locks, slow queries and replica lag in PostgreSQL"),
-                       tr("Why a node is down; its log and disk"),
+                       profileOf(file.product).isAnyServer ? tr("Why a node is down; its log and disk")
+                                                           : tr("Why a node is down; which requests of users fail"),
                        tr("Chat, e-mail or pager"),
                        tr("History and alerts while this window is closed")}
         .at(int(kind));

@@ -12,7 +12,7 @@ namespace rollcall {
 /// One kind of access, as the Setup page shows it.
 struct SetupRow
 {
-    enum class Kind { Nodes, Credential, Canary, AccessLog, Metrics, Proxy, Database, Hosts, Alerts, Recorder };
+    enum class Kind { Nodes, Credential, Canary, Metrics, Proxy, Database, Hosts, Alerts, Recorder };
     enum class Status {
         Open,
         Trouble,  ///< entered, but the user has to do something
@@ -35,6 +35,8 @@ struct SetupRow
     QString id() const;
     QString title(const ClusterFile &file) const;
     QString gain(const ClusterFile &file) const;
+    /// For the row of the hosts, once their logins are judged: adds how the access log is read.
+    void addAccessLog(const ClusterState &state, const QStringList &declined);
 
     /// The rows that the cluster's product has, as far as a watch can judge them: those over ssh are never more than
     /// Unproven.

@@ -90,8 +90,12 @@ TEST_F(BuiltInSetup, ASingleServerAtAnAddressGetsItsHostName)
     serve({.product = u"mattermost-free"_s});
     open(served.nodes[0].url.toString());
     EXPECT_EQ(found().file().nodes.at(0).name, u"127.0.0.2"_s);
-    found().tryCredential({Secret(token()), {}});
-    settle();
+    press("next");
+    type("token", token());
+    press("testCredential");
+    EXPECT_THAT(text(), HasSubstr("The token works."));
+    EXPECT_THAT(text(), testing::Not(HasSubstr("Nodes in the member list")));
+    picture("single");
     EXPECT_EQ(found().file().nodes.at(0).name, u"mm-node-1"_s);
     EXPECT_EQ(found().file().nodes.at(0).url, served.nodes[0].url);
 }

@@ -125,7 +125,7 @@ protected:
     Theme theme{*qApp, settings};
     SystemClock clock;
     std::unique_ptr<HttpClient> http = HttpClient::make(clock);
-    SecretVault vault;
+    SecretVault vault{nullptr, folder.filePath(QStringLiteral("secrets"))};
     SetupMeans means{.clock = clock, .http = *http, .secrets = {.keychain = &vault}};
     QPointer<QDialog> dialog;
     QPointer<SetupDialog> setup;

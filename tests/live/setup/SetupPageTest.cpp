@@ -121,9 +121,9 @@ TEST_F(SetupPageTest, FromAnAddressToATestedAlertInAtMost25Actions)
     RecordProperty("actions", actions);
     EXPECT_LE(actions, 25);
 
-    for (const QString &id : {u"recorder"_s, u"canary"_s, u"accessLog"_s})
+    for (const QString &id : {u"recorder"_s, u"canary"_s})
         click(row(id), u"other"_s);
-    EXPECT_TRUE(test::waitFor([this] { return count() == u"Setup: 10 of 10"; })) << qPrintable(count());
+    EXPECT_TRUE(test::waitFor([this] { return count() == u"Setup: 9 of 9"; })) << qPrintable(count());
     EXPECT_EQ(prompts.questions, QStringList());
     EXPECT_EQ(saved().nodes.back().ssh, u"root@127.0.0.4"_s);
     EXPECT_TRUE(awaitedHostAgreements(saved(), agreements).empty());
@@ -172,19 +172,26 @@ TEST_F(SetupPageTest, AFreeServerGetsItsCanaryAndAccessLogFromItsPublicAddress)
     enter();
     ASSERT_TRUE(isDone(u"canary"_s));
 
-    click(row(u"accessLog"_s));
+    click(row(u"hosts"_s));
     takePicture(u"access-log"_s);
-    row(u"accessLog"_s).findChild<QCheckBox *>()->click();
-    write(row(u"accessLog"_s), u"path"_s, folder.path().toUtf8());
+    row(u"hosts"_s).findChild<QCheckBox *>()->click();
+    write(row(u"hosts"_s), u"accessLog"_s, folder.path().toUtf8());
     enter();
-    EXPECT_TRUE(says(row(u"accessLog"_s), u"a log that you may read"_s));
-    row(u"accessLog"_s).findChild<QCheckBox *>()->click();
+    EXPECT_TRUE(says(row(u"hosts"_s), u"a log that you may read"_s));
     write(site.extras->accessLog.file.toUtf8());
-    write(row(u"accessLog"_s), u"login"_s, "root@127.0.0.2");
     enter();
-    ASSERT_TRUE(says(row(u"accessLog"_s), u"the host key is not known yet"_s));
-    click(row(u"accessLog"_s), u"remedy"_s);
-    ASSERT_TRUE(test::waitFor([this] { return !row(u"accessLog"_s).form(); }));
+    EXPECT_TRUE(says(row(u"hosts"_s), u"The access log is being read"_s));
+    EXPECT_FALSE(saved().nodes.front().ssh) << "a log on this computer needs no login";
+    takePicture(u"access-log-read"_s);
+
+    click(row(u"hosts"_s));
+    write("root");
+    row(u"hosts"_s).findChild<QCheckBox *>()->click();
+    write(row(u"hosts"_s), u"proxyLogin"_s, "root@127.0.0.2");
+    enter();
+    ASSERT_TRUE(says(row(u"hosts"_s), u"the host key is not known yet"_s));
+    click(row(u"hosts"_s), u"remedy"_s);
+    ASSERT_TRUE(test::waitFor([this] { return !row(u"hosts"_s).form(); }));
     EXPECT_EQ(saved().extras->accessLog.path, site.extras->accessLog.file);
     EXPECT_TRUE(awaitedHostAgreements(saved(), agreements).empty());
 
@@ -343,6 +350,23 @@ TEST_F(SetupPageTest, AColleaguesFileAsksForItsSecretsByPurpose)
     click(row(u"database"_s), u"saveAnyway"_s);
     EXPECT_TRUE(test::waitFor([this] { return !row(u"database"_s).form(); }));
     EXPECT_TRUE(vault.isInMemory(u"chat-2"_s));
+    EXPECT_EQ(contentOf(path), original);
+}
+
+TEST_F(SetupPageTest, WithoutAKeychainItOffersPrivateFiles)
+{
+    openFile(R"("token": {"keychain": "chat-1"},)");
+    const QByteArray original = contentOf(path);
+    ASSERT_TRUE(says(window, u"The Mattermost token"_s));
+    write(contentOf(served.token->name));
+    enter();
+    ASSERT_TRUE(says(window, u"Secrets in memory"_s));
+    ASSERT_TRUE(isDone(u"token"_s));
+    EXPECT_FALSE(vault.isInFile(u"chat-1"_s)) << "not unless the user says so";
+    takePicture(u"private-files"_s);
+    click(window, u"store"_s);
+    EXPECT_TRUE(vault.isInFile(u"chat-1"_s));
+    EXPECT_TRUE(test::waitFor([this] { return !textOf(window).contains(u"Secrets in memory"); }));
     EXPECT_EQ(contentOf(path), original);
 }
 

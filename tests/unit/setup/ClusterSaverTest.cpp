@@ -43,6 +43,19 @@ TEST_F(Saving, TheFileNamesTheEntry)
     EXPECT_EQ(ClusterFile::load(m_path).value().token, (SecretReference{SecretReference::Kind::Keychain, m_entry}));
 }
 
+TEST_F(Saving, OnlyASingleServerAtAnIpAddressIsNamedAfterTheCluster)
+{
+    const auto savedName = [this](const QByteArray &cluster, const QByteArray &node) {
+        const QByteArray text =
+            R"({"schema":1,"name":")" + cluster + R"(","nodes":[{"name":")" + node + R"(","url":"http://n"}]})";
+        m_saver.save(ClusterFile::parse(text, {}).value(), m_path, {}, SecretVault::Place::Keychain);
+        return ClusterFile::load(m_path).value().nodes.at(0).name;
+    };
+    EXPECT_EQ(savedName("Team chat", "10.0.0.20"), u"Team-chat"_s);
+    EXPECT_EQ(savedName("Team chat", "app1"), u"app1"_s);
+    EXPECT_EQ(savedName("Proxy", "10.0.0.20"), u"10.0.0.20"_s);
+}
+
 TEST_F(Saving, AFileThatCannotBeWrittenLeavesNoSecret)
 {
     QString complaint;

@@ -8,11 +8,11 @@
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/ScrollArea.h"
+#include "ui/setup/page/HostsForm.h"
 #include "ui/setup/page/MissingSecretsCard.h"
 #include "ui/setup/page/RecorderForm.h"
 #include "ui/setup/page/ServerForms.h"
 #include "ui/setup/page/SetupRowView.h"
-#include "ui/setup/page/SshForms.h"
 #include "ui/widgets/Speech.h"
 
 #include <QEvent>
@@ -185,7 +185,8 @@ void SetupPage::tick()
     m_gaps->setText(state ? gapsLine(words::wording(), *state, SetupRow::wantedCoverage(*state, declined(m_cluster)))
                           : QString());
     const std::vector<SetupRow> rows = state ? m_progress->rows(m_cluster) : std::vector<SetupRow>();
-    const auto next = m_open || (m_missing && !m_missing->isHidden()) ? std::nullopt : SetupRow::next(rows);
+    const auto next =
+        m_open || (m_missing && m_missing->findChild<QLineEdit *>()) ? std::nullopt : SetupRow::next(rows);
     for (std::size_t kind = 0; kind < m_rows.size(); ++kind) {
         const auto row = std::ranges::find(rows, SetupRow::Kind(kind), &SetupRow::kind);
         if (row != rows.end())
@@ -251,8 +252,6 @@ QWidget *SetupPage::newForm(const SetupRow &row)
         return newTokenForm(parts);
     case Kind::Canary:
         return newCanaryForm(parts);
-    case Kind::AccessLog:
-        return newAccessLogForm(parts);
     case Kind::Metrics:
         return newMetricsForm(parts);
     case Kind::Proxy:

@@ -158,8 +158,8 @@ void SetupProgress::judgeRecorder(SetupRow &row, const Entry &entry) const
         row = {row.kind, Status::Trouble, tr("Its service is not running")};
     else if (isLocal || entry.hasOwnService)
         row = {row.kind, Status::Done, tr("Its service is enabled on this computer")};
-    if (row.status == Status::Done && own && !own->lingers())
-        row = {row.kind, Status::Trouble, tr("It stops when its user logs out")};
+    if (row.status == Status::Done && own && !own->warnings().isEmpty())
+        row = {row.kind, Status::Trouble, plainText(own->warnings().join(u' '), 400)};
 }
 
 void SetupProgress::judgeAlerts(SetupRow &row, ClusterKey cluster) const
@@ -186,12 +186,14 @@ std::vector<SetupRow> SetupProgress::rows(ClusterKey cluster)
     const Entry &entry = entryOf(cluster);
     std::vector<SetupRow> all = SetupRow::of(*m_clusters.state(cluster));
     for (SetupRow &row : all) {
-        if (row.kind == Kind::Recorder)
+        if (row.kind == Kind::Recorder) {
             judgeRecorder(row, entry);
-        else if (row.kind == Kind::Hosts)
+        } else if (row.kind == Kind::Hosts) {
             judge(row, entry.hosts);
-        else if (row.kind == Kind::Alerts && row.status != Status::Open)
+            row.addAccessLog(*m_clusters.state(cluster), entry.declined);
+        } else if (row.kind == Kind::Alerts && row.status != Status::Open) {
             judgeAlerts(row, cluster);
+        }
         row.isDeclined = !row.isSettled() && entry.declined.contains(row.id());
     }
     return all;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/setup/page/SshForms.h"
+#include "ui/setup/page/HostsForm.h"
 
 #include "base/TypedText.h"
 #include "cluster/ContainerCommands.h"
@@ -10,7 +10,6 @@
 #include "setup/ContainerSearch.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
-#include "ui/models/SetupRows.h"
 #include "ui/models/Words.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/Fold.h"
@@ -87,6 +86,8 @@ public:
         if (m_maySearch && (before().proxy.kind.isEmpty() || before().proxy.kind == u"nginx"))
             m_nginx = addField(tr("Container of nginx"), u"proxyContainer"_s, proxyContainerOf(before()),
                                tr("Only with Docker: Rollcall looks for it"));
+        if (before().hasProxy() && !profileOf(before().product).isAnyServer)
+            addLogFields();
         m_logins = addText({});
         for (const HostPurpose &purpose : HostPurpose::of(before())) {
             auto *fold = new Fold(m_theme, purpose.title);
@@ -99,6 +100,30 @@ public:
     }
 
 private:
+    void addLogFields()
+    {
+        const AccessLogSettings &log = before().extras->accessLog;
+        m_log = addField(tr("Access log"), u"accessLog"_s, log.path + log.file);
+        m_body->addWidget(m_isLogHere = new QCheckBox(tr("The access log is on this computer")));
+        m_isLogHere->setChecked(!log.file.isEmpty());
+        connect(m_isLogHere, &QCheckBox::toggled, this, &HostsForm::preview);
+    }
+
+    bool isLogHere() const { return m_log && m_isLogHere->isChecked(); }
+    /// A log on this computer can be read without ssh.
+    bool logsIn() const { return !isLogHere() || !m_first.host.isEmpty() || !typedValue(m_user->text()).isEmpty(); }
+
+    AccessLogSettings typedLog() const
+    {
+        const AccessLogSettings &log = before().extras->accessLog;
+        const QString path = m_log ? typedValue(m_log->text()) : QString();
+        if (!m_log || (path == QString(log.path + log.file) && isLogHere() != log.file.isEmpty()))
+            return log;
+        if (isLogHere())
+            return {.file = path, .format = log.format};
+        return {.path = path, .container = log.container, .format = log.format};
+    }
+
     /// Logins that differ from node to node stay so, unless the field is changed.
     QString loginOf(const Node &node) const
     {
@@ -135,7 +160,11 @@ private:
         if (const auto install = typedInstall())
             file.install = install;
         for (Node &node : file.nodes)
-            node.ssh = loginOf(node);
+            node.ssh = logsIn() ? std::optional(loginOf(node)) : std::nullopt;
+        file.extras->accessLog = typedLog();
+        if (m_log)
+            m_log->setPlaceholderText(isLogHere() ? u"/var/log/nginx/access.log"_s
+                                                  : tr("Optional: Rollcall looks for it"));
         if (m_proxy)
             file.ssh.proxy = typedValue(m_proxy->text());
         if (m_database) {
@@ -154,6 +183,8 @@ private:
         m_logins->setText(tr("Rollcall logs in to %1 with your own ssh keys, and runs the commands below. They only "
                              "read. Where the user may not, it tries sudo without a password.")
                               .arg(file.jumpHost.isEmpty() ? all : tr("%1 through %2").arg(all, file.jumpHost)));
+        if (logins.isEmpty())
+            m_logins->setText(tr("Rollcall reads only that file. Enter a user to let it log in to the hosts too."));
         auto shown = m_commands.begin();
         for (const HostPurpose &purpose : HostPurpose::of(file)) {
             shown->first->setVisible(!purpose.commands.isEmpty());
@@ -169,7 +200,7 @@ private:
             const QString login = loginOf(node);
             if (!isJumpHost(login))
                 return tr("Enter only the user's name, and a number for the port.");
-            if (!node.ssh || login != SshLogin::of(node).text())
+            if (logsIn() && (!node.ssh || login != SshLogin::of(node).text()))
                 draft.setValue(u"nodes[%1].ssh"_s.arg(names.indexOf(node.name)), login);
         }
         if (const auto install = typedInstall(); install && !install->kind) {
@@ -190,6 +221,20 @@ private:
             applyDatabase(typedValue(m_database->text()));
         if (m_nginx && typedValue(m_nginx->text()) != proxyContainerOf(before()))
             draft.setValue(u"proxy.containerName"_s, unlessEmpty(typedValue(m_nginx->text())));
+        return applyLog(typedLog());
+    }
+
+    QString applyLog(const AccessLogSettings &log)
+    {
+        if (const QFileInfo info(log.file); isLogHere() && (!info.isAbsolute() || !info.isFile() || !info.isReadable()))
+            return tr("Enter the full path of a log that you may read. That usually takes the group adm.");
+        QJsonObject json;
+        json.insert(u"file", unlessEmpty(log.file));
+        json.insert(u"path", unlessEmpty(log.path));
+        json.insert(u"container", unlessEmpty(log.container));
+        json.insert(u"format", unlessEmpty(log.format));
+        if (log != before().extras->accessLog)
+            m_change->draft().setValue(u"proxy.accessLog"_s, json.isEmpty() ? QJsonValue(QJsonValue::Undefined) : json);
         return {};
     }
 
@@ -210,6 +255,8 @@ private:
     void test(const ClusterFile &file) override
     {
         m_entered = file;
+        if (machinesWithSsh(file).empty())
+            return SetupForm::passed();
         testLogins(std::make_unique<LoginTest>(m_means, machinesWithSsh(file)));
     }
 
@@ -282,6 +329,8 @@ private:
     QLineEdit *m_database = nullptr; ///< null: the file has other servers, or a login
     QString m_databaseName = before().database.name;
     QLineEdit *m_nginx = nullptr; ///< null: the proxy is no nginx beside a single server
+    QLineEdit *m_log = nullptr;   ///< null: there is no proxy whose log could be read
+    QCheckBox *m_isLogHere = nullptr;
     bool m_maySearch = false;
     ClusterFile m_entered; ///< what is being tested
     std::unique_ptr<ContainerSearch> m_search;
@@ -289,141 +338,11 @@ private:
     std::vector<std::pair<Fold *, CodeBlock *>> m_commands; ///< by purpose
 };
 
-/// Tests the way to the log. The watch then reads it, and the row tells what it found.
-class AccessLogForm final : public SetupForm
-{
-    Q_DECLARE_TR_FUNCTIONS(AccessLogForm)
-
-public:
-    explicit AccessLogForm(const Parts &parts)
-        : SetupForm(parts, tr("Agree and Test")), m_isHere(new QCheckBox(tr("The log is on this computer")))
-    {
-        const ClusterFile &file = before();
-        const AccessLogSettings &log = file.extras->accessLog;
-        const Node *only = file.nodes.size() == 1 ? &file.nodes.front() : nullptr;
-        const QString found = tr("Optional: Rollcall looks for it");
-        addText(tr("Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, "
-                   "name or query."));
-        if (!file.hasProxy()) {
-            const QString site = SetupRow::foundSite(*parts.state);
-            m_address = addField(tr("Public address"), u"address"_s,
-                                 site.isEmpty() && only ? only->url.toString() : site, u"https://chat.example.com"_s);
-            addText(tr("The address that users open. If there is a token, it is sent there too."),
-                    Label::Role::Caption);
-        }
-        m_login = addField(tr("Proxy's login"), u"login"_s,
-                           !file.ssh.proxy.isEmpty() ? file.ssh.proxy
-                           : only                    ? SshLogin::of(*only).text()
-                                                     : file.publicUrl.host(),
-                           u"user@host"_s);
-        m_path = addField(tr("Log file"), u"path"_s, log.path + log.file, found);
-        m_container = addField(tr("Container"), u"container"_s, log.container, found);
-        m_isHere->setObjectName(u"isHere"_s);
-        m_isHere->setChecked(!log.file.isEmpty());
-        m_body->addWidget(m_isHere);
-        auto *fold = new Fold(m_theme, tr("Read-only commands, run over ssh, if need be with sudo"));
-        CodeBlock *commands = newCode({});
-        fold->body()->addWidget(commands);
-        m_body->addWidget(fold);
-        const auto preview = [this, fold, commands, found] {
-            const bool isRemote = !m_isHere->isChecked();
-            m_login->setEnabled(isRemote);
-            m_container->setEnabled(isRemote);
-            m_path->setPlaceholderText(isRemote ? found : u"/var/log/nginx/access.log"_s);
-            fold->setVisible(isRemote);
-            commands->setCode(words::visible(shownCommands().join(u"\n\n")));
-        };
-        for (const QLineEdit *field : findChildren<QLineEdit *>())
-            connect(field, &QLineEdit::textChanged, this, preview);
-        connect(m_isHere, &QCheckBox::toggled, this, preview);
-        preview();
-    }
-
-private:
-    /// The nodes' logins are another row's to agree to.
-    static ClusterFile proxyOnly(ClusterFile file)
-    {
-        for (Node &node : file.nodes)
-            node.ssh.reset();
-        return file;
-    }
-
-    QString address() const
-    {
-        const QString typed = typedValue(m_address->text());
-        return typed.contains(u"://") ? typed : QString(u"https://" + typed);
-    }
-
-    QStringList shownCommands() const
-    {
-        ClusterFile file = proxyOnly(before());
-        file.publicUrl = m_address ? QUrl(address()) : file.publicUrl;
-        file.ssh.proxy = typedValue(m_login->text());
-        file.extras->accessLog = {.path = typedValue(m_path->text()), .container = typedValue(m_container->text())};
-        QStringList commands;
-        for (const HostPurpose &purpose : HostPurpose::of(file))
-            commands += purpose.commands;
-        return commands;
-    }
-
-    QString apply() override
-    {
-        ClusterDraft &draft = m_change->draft();
-        const QString path = typedValue(m_path->text());
-        QJsonObject log;
-        if (m_isHere->isChecked()) {
-            if (const QFileInfo info(path); !info.isAbsolute() || !info.isFile() || !info.isReadable())
-                return tr("Enter the full path of a log that you may read. That usually takes the group adm.");
-            log.insert(u"file", path);
-        } else if (const QString login = typedValue(m_login->text()); isJumpHost(login)) {
-            draft.setValue(u"ssh.proxy"_s, login);
-            log.insert(u"path", unlessEmpty(path));
-            log.insert(u"container", unlessEmpty(typedValue(m_container->text())));
-        } else {
-            return tr("Enter something like %1").arg(m_login->placeholderText());
-        }
-        log.insert(u"format", unlessEmpty(before().extras->accessLog.format));
-        draft.setValue(u"proxy.accessLog"_s, log.isEmpty() ? QJsonValue(QJsonValue::Undefined) : log);
-        if (!m_address)
-            return {};
-        draft.setValue(u"publicUrl"_s, address());
-        // The proxy goes by the cluster's pin.
-        if (const std::vector<Node> &nodes = before().nodes;
-            nodes.size() == 1 && nodes[0].url == QUrl(address()) && nodes[0].tls && !nodes[0].tls->pin.isEmpty())
-            draft.setValue(u"tls.pin"_s, nodes[0].tls->pin);
-        return {};
-    }
-
-    void test(const ClusterFile &file) override
-    {
-        if (m_isHere->isChecked())
-            testTargets(file, {});
-        else
-            testLogins(std::make_unique<LoginTest>(m_means, machinesWithSsh(proxyOnly(file))));
-    }
-
-    std::vector<Agreement> agreements(const ClusterFile &file) const override
-    {
-        return m_isHere->isChecked() ? std::vector<Agreement>() : hostAgreementsFor(proxyOnly(file));
-    }
-
-    QCheckBox *m_isHere;
-    QLineEdit *m_address = nullptr; ///< null: the file has one
-    QLineEdit *m_login = nullptr;
-    QLineEdit *m_path = nullptr;
-    QLineEdit *m_container = nullptr;
-};
-
 } // namespace
 
 SetupForm *newHostsForm(const SetupForm::Parts &parts)
 {
     return new HostsForm(parts);
-}
-
-SetupForm *newAccessLogForm(const SetupForm::Parts &parts)
-{
-    return new AccessLogForm(parts);
 }
 
 } // namespace rollcall

@@ -6,9 +6,7 @@
 
 namespace rollcall {
 
-// The forms for what Rollcall reaches over ssh. Each shows the commands that saving agrees to.
-
+/// The logins for the hosts and the way to the access log, with the commands that saving agrees to.
 SetupForm *newHostsForm(const SetupForm::Parts &parts);
-SetupForm *newAccessLogForm(const SetupForm::Parts &parts);
 
 } // namespace rollcall
