@@ -116,10 +116,19 @@ TEST_F(SettingsFiles, CompareNamesTheKeyAndTheUnclearLines)
     EXPECT_THAT(run(line, 3), HasSubstr("b/gitlab.rb: line 2 has an unmatched quote"));
 }
 
+TEST_F(SettingsFiles, AHostnameThatDiffersIsShownButIsNoFinding)
+{
+    const QByteArray forgotten = QByteArray(toml).replace("gw1.example.com", "localhost");
+    EXPECT_THAT(run({u"compare"_s, save(u"gw1.toml"_s, toml), save(u"gw2.toml"_s, forgotten)}, 1),
+                HasSubstr("server.hostname"));
+    const QString name = u"deployment.toml"_s;
+    EXPECT_EQ(FileDifference::between({read(toml, name), read(forgotten, name)}).keys, QStringList());
+}
+
 TEST_F(SettingsFiles, OnlyTomlFilesOfOneRoleAreCompared)
 {
     const QStringList line{u"compare"_s, save(u"gw1.toml"_s, toml),
-                           save(u"gw2.toml"_s, QByteArray(toml).replace("gw1", "gw2")),
+                           save(u"gw2.toml"_s, QByteArray(toml).replace("[server]", "[server]\noffset = 7")),
                            save(u"km.toml"_s, "[server]\nserver_role = 'key-manager'")};
     EXPECT_THAT(run(line, 0), HasSubstr("settings of km (no node to compare with)"));
     save(u"gw2.toml"_s, QByteArray(toml).replace("db1", "db2"));
