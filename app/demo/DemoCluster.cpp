@@ -421,6 +421,12 @@ Result<void> DemoCluster::perform(NodeTask task, const QString &node)
     Result<void> done = d->checkManaged(node);
     if (done)
         done = d->managed()->perform(task, node);
+    // These are states of the process, which the advised restart ends.
+    for (const QString &fault : {u"goroutine-leak"_s, u"goroutines-over-threshold"_s, u"gossip-left"_s,
+                                 u"licence-missing"_s, u"plugin-missing"_s, u"gateway-hangs"_s}) {
+        if (done && task == NodeTask::Stop && d->scenery->has(fault, node))
+            done = mend(fault, node);
+    }
     if (done)
         Q_EMIT nodesChanged();
     return done;

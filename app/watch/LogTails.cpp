@@ -96,7 +96,14 @@ void LogTails::readAll()
     for (const Node &node : m_watch.file().nodes)
         all.append(node.name);
     m_wasAskedForAll = true;
+    m_isJudgedAnew |= lacksIndex();
     want(all);
+}
+
+/// What was read for a problem can be shown at once, while the API has its pause.
+bool LogTails::lacksIndex() const
+{
+    return m_wasAskedForAll && !m_index && m_readAt.isValid() && !m_options.isOneRound;
 }
 
 void LogTails::readSoon()
@@ -336,7 +343,7 @@ void LogTails::fetch()
                 ask(node, false);
         }
         m_turn += std::ssize(file.nodes) < MostHostsAtOnce ? 1 : MostHostsAtOnce - 1;
-    } else if (reading.fetch->results.empty()) {
+    } else if (reading.fetch->results.empty() && !lacksIndex()) {
         m_reading.reset();
         plan();
     }
@@ -508,7 +515,7 @@ void LogTails::take(Judged &&judged)
         log.hadMissed = reading.isRound ? std::exchange(log.hasMissed, false) : log.hadMissed;
     m_errors = judged.errors;
     m_index = m_wasAskedForAll ? std::move(judged.index) : nullptr;
-    m_readAt = m_clock.utc();
+    m_readAt = results.empty() && m_readAt.isValid() ? m_readAt : m_clock.utc();
     tell(told);
     plan();
     Q_EMIT looked();

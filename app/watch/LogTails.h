@@ -80,6 +80,7 @@ private:
     struct Judged;
 
     bool hasRounds() const;
+    bool lacksIndex() const;
     /// Whether its log was read so lately that it is not fetched again.
     bool isFresh(const QString &node) const;
     TimePoint roundAt() const;

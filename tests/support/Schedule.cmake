@@ -13,7 +13,7 @@ set(live_setup_root "*")
 # These are about sheer size.
 set(live_faults_large "Twelve/*")
 set(live_users_large "CountedOutage.*:Graded.*WithACanary:Graded.*WithItsAccessLog:Doubt.AQuiet*:NoOutage.*:OneIncident.A*:OneIncident.Mail*:OneIncident.Stays*")
-set(live_board_large "BundledBoard.ShowsEveryFault*")
+set(live_board_large "BundledBoard.ShowsEveryFault*:OtherProducts/EveryButton.*")
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(live_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")

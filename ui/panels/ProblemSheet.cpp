@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemSheet.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/checks/DifferentSettings.h"
 #include "diagnosis/checks/GoroutineChecks.h"
-#include "guide/gates/OwnSettings.h"
+#include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanInput.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/AdviceContext.h"
@@ -44,7 +45,7 @@ public:
             m_sheet.evidence = Readings::of(m_state, m_problem);
         if (const Family family = familyOf(cause.code); family == Family::Membership || family == Family::Gossip)
             addLink(ProblemSheet::tr("Show who sees whom"), {u"gossip"_s});
-        if (familyOf(cause.code) == Family::Consistency && cause.code != Code::ClockSkew)
+        if (familyOf(cause.code) == Family::Consistency && cause.code != Code::ClockSkew && hasPeer(cause))
             addLink(ProblemSheet::tr("Compare the nodes"), {u"compare"_s});
         if (m_sheet.links.empty() && m_story.quotes.empty() && !m_problem.affected().empty())
             addLink(ProblemSheet::tr("Show the details"), {.page = u"node"_s, .target = m_problem.affected().front()});
@@ -93,6 +94,16 @@ private:
         std::erase_if(m_story.evidence, [&shown](const ProblemCheck &check) {
             return check.result == ProblemCheck::Result::Found && check.text.contains(shown);
         });
+    }
+
+    /// Compare sets only nodes of one role side by side.
+    bool hasPeer(const Finding &cause) const
+    {
+        return cause.targets.empty() || std::ranges::any_of(m_state.targets, [&](const TargetStatePtr &other) {
+                   const TargetState &named = m_state.target(cause.targets.front());
+                   return other->id != named.id && other->settings.isNode() &&
+                          arePeers(named.settings, other->settings);
+               });
     }
 
     /// The cause, without what the header says already. That only names the worst problem.
@@ -335,8 +346,7 @@ private:
         const bool isGuided = profileOf(m_state.file->product).hasSettingsAudit && !m_state.file->kubernetes;
         if (isGuided && cause.code == Code::VersionMismatch)
             offerUpgrade();
-        else if (isGuided && isSettingsMismatch(cause.code) && cause.evidence[u"majority"].isString() &&
-                 !cause.evidence.contains(u"file") && !cause.targets.empty())
+        else if (isGuided && isRepairable(m_state, cause))
             offerOnNode(u"config-repair"_s, ProblemSheet::tr("Repair %1…"), ProblemSheet::tr("Repair…"));
         else if (advisesRestart())
             offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));

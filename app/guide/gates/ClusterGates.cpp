@@ -158,9 +158,9 @@ NodeResult inCluster(const Judging &judging, const TargetState &node)
                 oldest,
                 true};
         return {Verdict::NotYet,
-                isSeen ? QT_TRANSLATE_NOOP("Wording", "{nodes} does not see {peer} yet.")
+                isSeen ? QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not see {peer} yet.")
                        : QT_TRANSLATE_NOOP("Wording", "{peer} does not see {nodes} yet."),
-                nullptr,
+                isSeen ? "{nodes} do not see {peer} yet." : nullptr,
                 {{u"peer"_s, nameOf(*peer)}},
                 row->at};
     }

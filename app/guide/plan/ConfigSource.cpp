@@ -37,6 +37,24 @@ bool haveSameConfig(const TargetState &one, const TargetState &other)
     return one.configHash && one.configHash == other.configHash && differingClusterSettings(one, other).isEmpty();
 }
 
+ConfigGroup comparablePeers(const ClusterState &state, const TargetState &odd)
+{
+    ConfigGroup peers;
+    for (const TargetStatePtr &peer : state.targets) {
+        if (peer->id != odd.id && peer->settings.isNode() && peer->facts.reachability.isLive() &&
+            (peer->configHash || current(peer->facts.config)) && (!odd.version || peer->version == odd.version))
+            peers.push_back(peer.get());
+    }
+    return peers;
+}
+
+bool isLikeMost(const TargetState &odd, const ConfigGroup &peers)
+{
+    const auto isLikeOdd = [&odd](const TargetState *peer) { return haveSameConfig(odd, *peer); };
+    return !peers.empty() && odd.facts.reachability.isLive() &&
+           2 * std::ranges::count_if(peers, isLikeOdd) >= std::ssize(peers);
+}
+
 /// More than half of the peers, or none. Hashes come first, because they cover secrets too.
 ConfigGroup agreeingPeers(const ConfigGroup &peers)
 {
@@ -84,17 +102,11 @@ Result<void> chooseConfigSource(ProcedureRequest &request, const ClusterState &s
     const auto refusal = [&request](const QString &why) {
         return Error{u"procedure.value"_s, why.arg(Wording::plain(request.node))};
     };
-    ConfigGroup peers;
-    for (const TargetStatePtr &peer : state.targets) {
-        if (peer != *named && peer->settings.isNode() && peer->facts.reachability.isLive() &&
-            (peer->configHash || current(peer->facts.config)) && (!odd.version || peer->version == odd.version))
-            peers.push_back(peer.get());
-    }
+    const ConfigGroup peers = comparablePeers(state, odd);
     if (peers.empty())
         return refusal(u"a repair needs a token, and a running node with the same version as %1"_s);
     ConfigGroup group = agreeingPeers(peers);
-    const auto isLikeOdd = [&odd](const TargetState *peer) { return haveSameConfig(odd, *peer); };
-    if (odd.facts.reachability.isLive() && 2 * std::ranges::count_if(peers, isLikeOdd) >= std::ssize(peers))
+    if (isLikeMost(odd, peers))
         return refusal(u"%1 already has the configuration of most nodes"_s);
     if (group.empty())
         return refusal(u"the peers of %1 differ among themselves; choose the values with a configuration change"_s);
@@ -119,10 +131,19 @@ void keepOwnSettings(ProcedureRequest &request, const ClusterState &state)
     setOwnSettings(request, ownSettingsAmong(nodes));
 }
 
+bool isRepairable(const ClusterState &state, const Finding &finding)
+{
+    if (!isSettingsMismatch(finding.code) || !finding.evidence[u"majority"].isString() ||
+        finding.evidence.contains(u"file") || finding.targets.empty())
+        return false;
+    const TargetState &odd = state.target(finding.targets.front());
+    return finding.code == Code::ConfigMismatch || !isLikeMost(odd, comparablePeers(state, odd));
+}
+
 TargetId oddNodeOf(const ClusterState &state)
 {
     for (const Finding &finding : state.findings) {
-        if (isSettingsMismatch(finding.code) && finding.evidence[u"majority"].isString() && !finding.targets.empty())
+        if (isRepairable(state, finding))
             return finding.targets.front();
     }
     return {};

@@ -17,4 +17,7 @@ void keepOwnSettings(ProcedureRequest &request, const ClusterState &state);
 /// The first node that is reported for settings which most nodes do not have. Invalid: none.
 TargetId oddNodeOf(const ClusterState &state);
 
+/// Whether the configuration of its peers would mend the finding's node. It brings no licence, for example.
+bool isRepairable(const ClusterState &state, const Finding &finding);
+
 } // namespace rollcall

@@ -192,10 +192,12 @@ private:
             if (step == m_undo.end())
                 return fault("procedure.unknown",
                              u"there is no way back for the step %1; undo it by hand"_s.arg(Wording::plain(id)));
+            if (step->second.title.isEmpty()) // an older journal lists a step that leaves nothing to undo
+                continue;
             m_steps.push_back(step->second);
             m_names.append(step->second.name());
         }
-        if (asks || (beginsWithAll && m_steps.size() > 1)) { // the nodes are still as the procedure left them
+        if ((asks || beginsWithAll) && m_steps.size() > 1) { // the nodes are still as the procedure left them
             m_steps[0].drained = m_steps[1].drained;
             m_steps[0].worked = m_steps[1].worked;
         }

@@ -41,7 +41,18 @@ std::optional<QMap<QString, PluginState>> ownPlugins(const PluginsFact &listed, 
     return clusterId.isEmpty() && members.size() > 1 ? std::nullopt : std::optional(own);
 }
 
-NodeInventory inventoryOfNode(const TargetState &target)
+/// Null if no node has listed its plugins.
+const PluginsFact *newestPlugins(const ClusterState &state)
+{
+    const Known<PluginsFact> *newest = nullptr;
+    for (const TargetStatePtr &target : state.targets) {
+        if (current(target->facts.plugins) && (!newest || target->facts.plugins->at > newest->at))
+            newest = &*target->facts.plugins;
+    }
+    return newest ? &newest->value : nullptr;
+}
+
+NodeInventory inventoryOfNode(const TargetState &target, const PluginsFact *newest)
 {
     NodeInventory node;
     node.name = target.settings.name;
@@ -63,10 +74,20 @@ NodeInventory inventoryOfNode(const TargetState &target)
         if (known.isCurrent)
             node.reported.insert(known.value.values);
     }
+    // A peer's list may have raised a finding a minute before the node's own is read again.
+    const QString id = target.clusterId.value_or(QString());
+    const bool isListed =
+        newest && !id.isEmpty() && std::ranges::count(newest->plugins, id, &PluginState::clusterId) > 0;
     if (const PluginsFact *plugins = current(target.facts.plugins))
-        node.plugins = ownPlugins(*plugins, target.clusterId.value_or(QString()));
+        node.plugins = ownPlugins(isListed ? *newest : *plugins, id);
     if (const LicenseFact *licence = current(target.facts.license))
         node.licence = licenceTerms(*licence);
+    // Each ping says whether there is a licence, long before its terms are read again.
+    if (const IdentityFact *identity = current(target.facts.identity);
+        identity && identity->licensed && !node.licence.isEmpty() &&
+        target.facts.identity->at > target.facts.license->at &&
+        node.licence[u"licensed"].toBool() != *identity->licensed)
+        node.licence = {{u"licensed"_s, *identity->licensed}};
     return node;
 }
 
@@ -195,9 +216,10 @@ private:
 ClusterInventory inventoryOf(const ClusterState &state)
 {
     ClusterInventory inventory;
+    const PluginsFact *plugins = newestPlugins(state);
     for (const TargetStatePtr &target : state.targets) {
         if (target->settings.isNode())
-            inventory.nodes.push_back(inventoryOfNode(*target));
+            inventory.nodes.push_back(inventoryOfNode(*target, plugins));
     }
     return inventory;
 }

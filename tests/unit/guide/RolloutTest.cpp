@@ -3,6 +3,7 @@
 #include "guide/rollout/Rollout.h"
 
 #include "RolloutBench.h"
+#include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 
 #include <QFile>
@@ -412,6 +413,21 @@ TEST(Rollout, NobodyWatchedIsNoQuietTime)
     bench.turn();
     EXPECT_EQ(bench.rollout->state().current()->id, u"app1.soak");
     EXPECT_GE(*bench.rollout->soakLeft(), 105s);
+}
+
+TEST(Rollout, APulledImageIsNoStepOfTheWayBack)
+{
+    RolloutBench bench(2, [](ClusterFile &file) { file.install = {.kind = InstallSettings::Kind::Docker}; });
+    bench.start(bench.plan(u"upgrade"_s), 30s);
+    ASSERT_TRUE(bench.reach(u"app1.stop"_s));
+    const ProcedurePlan back = planRollback(bench.rollout->state(), *bench.cluster.last).value();
+    EXPECT_EQ(back.request.undo, lines("app1.stop", "app1.drain"));
+
+    ProcedureRequest older = back.request;
+    older.undo << u"all.prepare"_s;
+    EXPECT_EQ(
+        ProcedureBook::builtIn(u"mattermost"_s).value().plan(bench.cluster.bench.file, older).value().steps.size(),
+        back.steps.size());
 }
 
 TEST(Rollout, AbortSaysWhatRemainsToBeUndone)
