@@ -74,7 +74,6 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
     connect(m_shell.get(), &Shell::newClusterWanted, m_files.get(), &FileOpener::newCluster);
     connect(m_shell.get(), &Shell::changed, this, &MainWindow::refreshWindow);
     connect(m_shell.get(), &Shell::findWanted, this, &MainWindow::showPalette);
-    connect(&m_shell->timeBar(), &TimeBar::announced, m_announcer.get(), &Announcer::say);
     connect(&m_parts.theme, &Theme::changed, this, &MainWindow::refreshWindow);
     connect(m_files.get(), &FileOpener::announced, m_announcer.get(), &Announcer::say);
     auto *tick = new QTimer(this);
@@ -241,7 +240,7 @@ void MainWindow::probeNow()
             m_parts.clusters.probeNow(each, {});
     }
     m_parts.clusters.retryLogins(key);
-    m_announcer->say(tr("Asking now"));
+    m_announcer->say(tr("Checking now"));
 }
 
 void MainWindow::setPaused(bool isPaused)

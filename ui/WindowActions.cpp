@@ -190,7 +190,7 @@ void WindowActions::makeWatch()
 {
     QMenu *menu = m_window.menuBar()->addMenu(tr("&Watch"));
     menu->setToolTipsVisible(true);
-    m_probe = add(menu, u"probe"_s, tr("&Probe Now"), {QKeySequence(Qt::Key_F5)});
+    m_probe = add(menu, u"probe"_s, tr("&Check Now"), {QKeySequence(Qt::Key_F5)});
     connect(m_probe, &QAction::triggered, &m_window, &MainWindow::probeNow);
     pause = add(menu, u"pause"_s, tr("P&ause"), {QKeySequence(Qt::CTRL | Qt::Key_P)});
     pause->setCheckable(true);

@@ -91,7 +91,7 @@ QWidget *GossipPage::makeTools()
     line->addWidget(title);
     line->addWidget(m_source);
     line->addStretch();
-    m_probe = newButton(tr("&Probe now"), u"gossipProbe"_s, ButtonRole::Primary);
+    m_probe = newButton(tr("Chec&k Now"), u"gossipProbe"_s, ButtonRole::Primary);
     m_copyText = makeButton(tr("&Copy as text"), u"gossipCopyText"_s, tr("Copy sentences and matrices (Ctrl+C)"));
     m_copyMarkdown =
         makeButton(tr("Copy as &Markdown"), u"gossipCopyMarkdown"_s, tr("Copy sentences and matrices for a ticket"));
@@ -330,7 +330,7 @@ void EmptyGossip::show(const QString &title, const QString &text, const std::vec
         m_button->setText(tr("&Edit the cluster…"));
         break;
     case Action::Probe:
-        m_button->setText(tr("&Probe now"));
+        m_button->setText(tr("Chec&k Now"));
         break;
     case Action::Back:
         m_button->setText(tr("&Back to the board"));

@@ -28,7 +28,7 @@ AuditPage::AuditPage(const PageContext &context, HostAccess *hosts, QWidget *par
     : Page(context, parent),
       m_hosts(hosts),
       m_export(makeButton(tr("&Export…"), u"auditExport"_s, {})),
-      m_again(newButton(tr("Check Again"), u"auditAgain"_s, ButtonRole::Primary, this)),
+      m_again(newButton(tr("Check Now"), u"auditAgain"_s, ButtonRole::Primary, this)),
       m_mark(new GuideMarkView(m_theme, this)),
       m_summary(new Label(m_theme, Label::Role::Title, {}, this)),
       m_subject(new Label(m_theme, Label::Role::Muted, {}, this)),

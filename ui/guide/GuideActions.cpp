@@ -15,6 +15,7 @@
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/HostConsent.h"
+#include "ui/widgets/Speech.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -175,7 +176,7 @@ void GuidePage::rehearse()
             page->m_rehearsed.clear();
         page->showStep();
         if (done && cluster.isOpen()) {
-            Q_EMIT page->announced(tr("Done on the built-in cluster."));
+            speech::say(*page, tr("Done on the built-in cluster."));
             page->m_clusters.probeNow(cluster, {});
         }
     });

@@ -228,7 +228,7 @@ private:
         section.heading =
             GuideSections::tr("%n thing(s) to fix before you start", nullptr, static_cast<int>(section.rows.size()));
         if (section.rows.size() > 1 || !m_draft.reason(PlanReason::Kind::TrialFailed))
-            section.actions = {{u"check"_s, GuideSections::tr("Check again")}};
+            section.actions = {{u"check"_s, GuideSections::tr("Check Now")}};
         add(std::move(section));
     }
 

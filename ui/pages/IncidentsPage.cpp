@@ -26,6 +26,7 @@
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/ChangesPanel.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QComboBox>
@@ -491,7 +492,7 @@ void IncidentsPage::acknowledge()
     if (!item || !item->incident || !history())
         return;
     connect(AcknowledgeDialog::ask(m_theme, *history(), m_cluster.alerts(), item->incident->incident, this),
-            &AcknowledgeDialog::acknowledged, this, [this] { Q_EMIT announced(tr("Acknowledged.")); });
+            &AcknowledgeDialog::acknowledged, this, [this] { speech::say(*this, tr("Acknowledged.")); });
 }
 
 void IncidentsPage::editMaintenance()

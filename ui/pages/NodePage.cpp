@@ -66,7 +66,7 @@ QWidget *NodePage::makeHeader()
 
     m_head = makeHead(u"back"_s, u"nodeName"_s);
     m_mark = &m_head->mark();
-    m_probe = makeButton(tr("&Probe now"), u"probeNow"_s, {});
+    m_probe = makeButton(tr("Chec&k Now"), u"probeNow"_s, {});
     m_curl = makeButton(tr("Copy as &curl"), u"copyCurl"_s,
                         tr("Copy the selected probe as a command; the token stays a variable"));
     QPushButton *markdown =

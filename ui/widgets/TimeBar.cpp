@@ -5,6 +5,7 @@
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/widgets/Mnemonic.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeSlider.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -163,7 +164,7 @@ void TimeBar::makeActions()
         connect(action, &QAction::triggered, this, [this, go] {
             m_timeline.setPlaying(false);
             go();
-            Q_EMIT announced(words::fullMoment(m_timeline.moment()));
+            speech::say(*this, words::fullMoment(m_timeline.moment()));
         });
     };
     step(m_previous, [this] { m_timeline.toPreviousChange(); });

@@ -35,10 +35,6 @@ public:
     void setCaption(const QString &name);
     TimeSlider &slider() { return *m_slider; }
 
-Q_SIGNALS:
-    /// For screen readers: the moment shown after a step.
-    void announced(const QString &text);
-
 protected:
     void paintEvent(QPaintEvent *event) override;
 

@@ -113,7 +113,7 @@ public:
     static constexpr StepText rejectedPassword[] = {
         {QT_TR_NOOP("Correct the password that the cluster file refers to. If the account is locked, have it unlocked "
                     "or its password reset.")},
-        {QT_TR_NOOP("Then choose Probe Now, or start Rollcall again. It holds a refused password back, because "
+        {QT_TR_NOOP("Then choose Check Now, or start Rollcall again. It holds a refused password back, because "
                     "repeating it would lock the account.")},
     };
     static Steps rejectedAdvice(const AdviceContext &s)

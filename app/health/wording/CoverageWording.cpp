@@ -115,6 +115,9 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
         return {QT_TRANSLATE_NOOP("Wording", "not offered by the server"),
                 isMetrics ? metricsRemedyOf(state) : nullptr};
     case Gap::SwitchedOff:
+        // Discovery does that for a server at its public address, also when there is no file.
+        if (state.file->nodes.size() == 1 && state.file->nodes.front().url == state.file->publicUrl)
+            return {QT_TRANSLATE_NOOP("Wording", "not asked through the proxy")};
         return {QT_TRANSLATE_NOOP("Wording", "switched off in the cluster file")};
     case Gap::NoUsableAnswer:
         return {QT_TRANSLATE_NOOP("Wording", "no usable answer"), isMetrics ? metricsRemedyOf(state) : nullptr};

@@ -24,6 +24,15 @@ TEST(AddressCheck, FindsTheNodesBehindTheProxyAndReportsOneThatIsDown)
     }
 }
 
+TEST(AddressCheck, BlamesNoClusterFileForWhatAProxyDoesNotPassOn)
+{
+    DemoProgram demo({u"--product"_s, u"mattermost-free"_s});
+    demo.file();
+    Program check({u"check"_s, demo.json().value(u"publicUrl").toString()});
+    check.status();
+    EXPECT_TRUE(check.out.simplified().contains("metrics (not asked through the proxy)")) << check.out.toStdString();
+}
+
 TEST(AddressCheck, RefusesAUrlWithoutAHost)
 {
     Program check({u"check"_s, u"https://"_s});

@@ -75,7 +75,7 @@ TEST_F(GossipPageTest, EmptyPlacesSayWhyAndOfferTheNextAction)
     clusters.fixture(key) = nodes(2).unasked();
     clusters.publish(key);
     settle();
-    EXPECT_EQ(emptyAction().text(), u"&Probe now"_s); // though gossip is off
+    EXPECT_EQ(emptyAction().text(), u"Chec&k Now"_s); // though gossip is off
     clusters.fixture(key) = nodes(2);
     for (TargetState &target : clusters.fixture(key).targets) {
         target.settings.product = u"portus"_s;
@@ -96,7 +96,7 @@ TEST_F(GossipPageTest, NothingIsAskedYet)
     }
     clusters.add(fixture);
     open();
-    EXPECT_EQ(emptyAction().text(), u"&Probe now"_s);
+    EXPECT_EQ(emptyAction().text(), u"Chec&k Now"_s);
     emptyAction().click();
     EXPECT_FALSE(clusters.probed.empty());
 }

@@ -154,7 +154,7 @@ TEST_F(MainWindowTest, QuestionMarkListsTheKeys)
     for (const QLabel *label : keys->findChildren<QLabel *>())
         texts << label->text();
     EXPECT_TRUE(texts.contains(u"F5"_s));
-    EXPECT_TRUE(texts.contains(u"Probe Now"_s));
+    EXPECT_TRUE(texts.contains(u"Check Now"_s));
     EXPECT_TRUE(texts.contains(u"Ctrl+K"_s));
     EXPECT_TRUE(texts.contains(u"Incidents: acknowledge"_s));
 }

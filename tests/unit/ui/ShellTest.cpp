@@ -441,7 +441,7 @@ TEST_F(ShellTest, ClosingProductionAsksAndAnnouncementsGoAway)
     EXPECT_EQ(whole.prompts.questions.size(), 1);
     EXPECT_TRUE(whole.clusters.contains(whole.key));
     press(Qt::Key_F5);
-    EXPECT_EQ(text("announcer"), "Asking now");
+    EXPECT_EQ(text("announcer"), "Checking now");
     whole.run(10s);
     EXPECT_EQ(text("announcer"), "");
 }
