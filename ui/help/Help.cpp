@@ -31,6 +31,28 @@ QString helpMarkdown(const QString &topic)
     return file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
+HelpMatch helpMatch(const QString &markdown, const QString &search, bool isUnfinished)
+{
+    static const QRegularExpression Unseen(uR"(\]\([^)]*\))"_s);
+    static const QRegularExpression Heading(uR"(^```[^`]*```|^(#+) (.+))"_s, QRegularExpression::MultilineOption);
+    const QString text = QString(markdown).remove(Unseen);
+    const QStringList words = search.split(u' ', Qt::SkipEmptyParts);
+    const auto has = [&](const QString &where, const QString &what) {
+        const bool isOpen = isUnfinished && what.endsWith(words.last());
+        return where.contains(QRegularExpression(u"(?<![a-z0-9])" % QRegularExpression::escape(what) %
+                                                     (isOpen ? u""_s : u"(?![a-z0-9])"_s),
+                                                 QRegularExpression::CaseInsensitiveOption));
+    };
+    const auto hasAll = [&](const QString &where) { return std::ranges::all_of(words, std::bind_front(has, where)); };
+    if (words.isEmpty() || !hasAll(text))
+        return {words.isEmpty() ? HelpMatch::In::Words : HelpMatch::In::Nothing};
+    for (const QRegularExpressionMatch &line : Heading.globalMatch(text)) {
+        if (hasAll(line.captured(2)))
+            return {line.capturedLength(1) == 1 ? HelpMatch::In::Title : HelpMatch::In::Heading, line.captured(2)};
+    }
+    return {has(text, words.join(u' ')) ? HelpMatch::In::Phrase : HelpMatch::In::Words};
+}
+
 void showHelp(QWidget &owner, const QString &topic)
 {
     const auto *theme = QCoreApplication::instance()->findChild<Theme *>();

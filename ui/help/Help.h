@@ -19,6 +19,15 @@ struct HelpEntry
 std::vector<HelpEntry> helpContents();
 /// Markdown; empty if there is no such page.
 QString helpMarkdown(const QString &topic);
+/// How well a page answers a search.
+struct HelpMatch
+{
+    enum class In { Nothing, Words, Phrase, Heading, Title };
+    In in = In::Nothing;
+    QString heading = {}; ///< the one that has all the words
+};
+/// Searches for whole words. With `isUnfinished`, the last may also be the start of one.
+HelpMatch helpMatch(const QString &markdown, const QString &search, bool isUnfinished = false);
 /// Opens a page or section of the manual in a window that belongs to `owner`, so that it can be used beside a modal
 /// dialog.
 void showHelp(QWidget &owner, const QString &topic);

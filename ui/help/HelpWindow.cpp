@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/help/HelpWindow.h"
 
-#include "ui/help/Help.h"
 #include "ui/help/HelpBrowser.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/ItemViews.h"
@@ -16,6 +15,7 @@
 #include <QScreen>
 #include <QShortcut>
 #include <QSplitter>
+#include <QTextBlock>
 #include <QTreeWidget>
 
 namespace rollcall {
@@ -127,29 +127,37 @@ void HelpWindow::fillContents()
 
 void HelpWindow::search()
 {
-    const QStringList wanted = m_search->text().split(u' ', Qt::SkipEmptyParts);
-    bool hasMatch = false;
-    for (QTreeWidgetItemIterator it(m_contents); *it; ++it) {
-        const QString text = helpMarkdown(topicOf(*it));
-        const bool matches = std::ranges::all_of(
-            wanted, [&text](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
-        (*it)->setHidden(!matches);
-        if (matches && (*it)->parent())
-            (*it)->parent()->setHidden(false);
-        hasMatch = hasMatch || matches;
+    m_matches.clear();
+    for (const bool isUnfinished : {false, true}) {
+        for (const HelpEntry &entry : m_matches.empty() ? helpContents() : std::vector<HelpEntry>()) {
+            const HelpMatch match = helpMatch(helpMarkdown(entry.topic), m_search->text(), isUnfinished);
+            if (match.in != HelpMatch::In::Nothing)
+                m_matches[entry.topic] = match;
+        }
     }
-    speech::showStatus(*m_nothing, !hasMatch);
+    for (QTreeWidgetItemIterator it(m_contents); *it; ++it) {
+        (*it)->setHidden(!m_matches.contains(topicOf(*it)));
+        if (!(*it)->isHidden() && (*it)->parent())
+            (*it)->parent()->setHidden(false);
+    }
+    speech::showStatus(*m_nothing, m_matches.empty());
+}
+
+HelpMatch HelpWindow::matchIn(const QString &topic) const
+{
+    const auto found = m_matches.find(topic);
+    return found == m_matches.end() ? HelpMatch() : found->second;
 }
 
 void HelpWindow::openBestMatch()
 {
     QTreeWidgetItemIterator it(m_contents, QTreeWidgetItemIterator::NotHidden | QTreeWidgetItemIterator::NoChildren);
-    QTreeWidgetItem *first = *it;
-    if (!first)
+    QTreeWidgetItem *best = *it;
+    if (!best)
         return;
-    while (*it && !(*it)->text(0).contains(m_search->text().simplified(), Qt::CaseInsensitive))
-        ++it;
-    m_contents->setCurrentItem(*it ? *it : first);
+    for (; *it; ++it)
+        best = matchIn(topicOf(*it)).in > matchIn(topicOf(best)).in ? *it : best;
+    m_contents->setCurrentItem(best);
     m_contents->setFocus();
     showMatch();
 }
@@ -157,9 +165,18 @@ void HelpWindow::openBestMatch()
 void HelpWindow::showMatch()
 {
     const QString phrase = m_search->text().simplified();
+    const QString heading = matchIn(m_browser->topic()).heading.remove(u'`');
     m_browser->moveCursor(QTextCursor::Start);
-    if (!m_browser->find(phrase))
-        m_browser->find(phrase.section(u' ', 0, 0));
+    for (QTextBlock block = m_browser->document()->begin(); block.isValid(); block = block.next()) {
+        if (block.blockFormat().headingLevel() > 0 && block.text() == heading) {
+            m_browser->moveCursor(QTextCursor::End); // so that the heading comes to the top
+            m_browser->setTextCursor(QTextCursor(block));
+            return;
+        }
+    }
+    if (!m_browser->find(phrase, QTextDocument::FindWholeWords) &&
+        !m_browser->find(phrase.section(u' ', 0, 0), QTextDocument::FindWholeWords))
+        m_browser->find(phrase);
 }
 
 void HelpWindow::followPage()

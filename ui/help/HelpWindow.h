@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/help/Help.h"
+
 #include <QDialog>
+#include <map>
 
 class QLabel;
 class QLineEdit;
@@ -27,10 +30,12 @@ public:
 private:
     void fillContents();
     void search();
+    HelpMatch matchIn(const QString &topic) const;
     void openBestMatch();
     void showMatch();
     void followPage();
 
+    std::map<QString, HelpMatch> m_matches; ///< by topic
     QLineEdit *m_search;
     QLabel *m_nothing;
     QTreeWidget *m_contents;

@@ -87,6 +87,27 @@ TEST_F(HelpTest, ATopicThatIsASectionOpensAtItsHeading)
     EXPECT_TRUE(browser->viewport()->rect().contains(browser->cursorRect(heading).center()));
 }
 
+TEST_F(HelpTest, SearchFindsWholeWordsAndHeadingsFirst)
+{
+    using In = HelpMatch::In;
+    const QString page = u"# Install Rollcall\n\nGo back to [the guide](guide.md#roll-back).\n\n## After a crash\n"_s;
+    EXPECT_EQ(helpMatch(page, u"roll back"_s).in, In::Nothing);
+    EXPECT_EQ(helpMatch(page, u"guide back"_s).in, In::Words);
+    EXPECT_EQ(helpMatch(page, u"go back"_s).in, In::Phrase);
+    EXPECT_EQ(helpMatch(page, u"crash"_s).heading, u"After a crash"_s);
+    EXPECT_EQ(helpMatch(page, u"inst"_s).in, In::Nothing);
+    EXPECT_EQ(helpMatch(page, u"inst"_s, true).in, In::Title);
+
+    showHelp(window(), u"board"_s);
+    auto &help = child<HelpWindow>("helpWindow");
+    const auto *browser = help.findChild<QTextBrowser *>();
+    QTest::keyClicks(help.findChild<QLineEdit *>(), u"roll back"_s);
+    QTest::keyClick(help.findChild<QLineEdit *>(), Qt::Key_Return);
+    EXPECT_EQ(browser->source().fileName(), u"guide.md"_s);
+    EXPECT_EQ(browser->textCursor().block().text(), u"Roll back, abort or resume"_s);
+    EXPECT_TRUE(browser->viewport()->rect().contains(browser->cursorRect().center()));
+}
+
 TEST_F(HelpTest, APictureFitsTheWidthAndHasOneCaption)
 {
     showHelp(window(), u"board"_s);
