@@ -4,9 +4,9 @@
 
 #include "ui/charts/TrendContent.h"
 
+#include <QGridLayout>
 #include <QPainter>
 #include <QSvgGenerator>
-#include <QVBoxLayout>
 
 namespace rollcall {
 
@@ -21,9 +21,9 @@ ChartGrid::ChartGrid(TrendsModel &model, const OpenClusters &clusters, Theme &th
     setFocusPolicy(Qt::NoFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_content = new QWidget(this);
-    m_column = new QVBoxLayout(m_content);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(m_theme.gap());
+    m_grid = new QGridLayout(m_content);
+    m_grid->setContentsMargins(0, 0, 0, 0);
+    m_grid->setSpacing(m_theme.gap());
     setWidget(m_content);
     viewport()->setAutoFillBackground(false);
     m_content->setAutoFillBackground(false);
@@ -39,8 +39,7 @@ TimeChart *ChartGrid::makeChart()
     connect(chart, &TimeChart::crosshairWanted, &m_model, &TrendsModel::setCrosshair);
     Q_EMIT chartAdded(chart);
     connect(chart, &TimeChart::columnsChanged, this, [this, chart] { m_model.setColumns(chart->columns()); });
-    m_column->addWidget(chart, 1);
-    chart->show();
+    chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     return chart;
 }
 
@@ -61,6 +60,27 @@ void ChartGrid::showCharts()
         m_charts[i]->setObjectName(u"trend_"_s + m_shown[i].id);
         m_charts[i]->setAccessibleName(tr("%1 over time").arg(m_shown[i].title));
     }
+    arrange();
+}
+
+void ChartGrid::arrange()
+{
+    const int columns = m_charts.size() > 1 && width() >= m_theme.unit(96) ? 2 : 1;
+    for (int i = 0; TimeChart * chart : m_charts) {
+        const QLayoutItem *there = m_grid->itemAtPosition(i / columns, i % columns);
+        if (!there || there->widget() != chart) {
+            m_grid->removeWidget(chart);
+            m_grid->addWidget(chart, i / columns, i % columns);
+            chart->show();
+        }
+        ++i;
+    }
+}
+
+void ChartGrid::resizeEvent(QResizeEvent *event)
+{
+    QScrollArea::resizeEvent(event);
+    arrange();
 }
 
 void ChartGrid::showCrosshair()
@@ -72,19 +92,13 @@ void ChartGrid::showCrosshair()
 
 QSize ChartGrid::chartsSize() const
 {
-    QSize size;
-    for (const TimeChart *chart : m_charts)
-        size = QSize(std::max(size.width(), chart->width()), size.height() + chart->height());
-    return size;
+    return m_content->childrenRect().size();
 }
 
 void ChartGrid::paintCharts(QPainter &painter) const
 {
-    int top = 0;
-    for (TimeChart *chart : m_charts) {
-        chart->render(&painter, QRectF(QPointF(0, top), QSizeF(chart->size())), chart->viewport()->rect());
-        top += chart->height();
-    }
+    for (TimeChart *chart : m_charts)
+        chart->render(&painter, chart->geometry(), chart->viewport()->rect());
 }
 
 bool ChartGrid::showContents()

@@ -8,11 +8,11 @@
 
 #include <QScrollArea>
 
-class QVBoxLayout;
+class QGridLayout;
 
 namespace rollcall {
 
-/// The charts that are chosen, one below the other, and their picture.
+/// The charts that are chosen, in two columns if they fit, and their picture.
 class ChartGrid final : public QScrollArea
 {
     Q_OBJECT
@@ -30,7 +30,11 @@ public:
 Q_SIGNALS:
     void chartAdded(rollcall::TimeChart *chart);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void arrange();
     TimeChart *makeChart();
     void showCrosshair();
     QSize chartsSize() const;
@@ -42,7 +46,7 @@ private:
     std::vector<TimeChart *> m_charts;
     std::vector<TrendChart> m_shown; ///< parallel to m_charts
     QWidget *m_content = nullptr;
-    QVBoxLayout *m_column = nullptr;
+    QGridLayout *m_grid = nullptr;
 };
 
 } // namespace rollcall

@@ -42,7 +42,7 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(m_theme.unit(1.5));
     m_grid = new ChartGrid(m_model, m_clusters, m_theme, split);
-    m_side = new TrendsSide(m_model, m_theme, split);
+    m_side = new TrendsSide(m_model, m_clusters, m_theme, split);
     line->addWidget(m_grid, 1);
     line->addWidget(m_side);
     m_stack->addWidget(split);
@@ -58,7 +58,7 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     connect(m_stacks, &StacksView::announced, this, &Page::announced);
     connect(&m_model, &TrendsModel::rangeChanged, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showContents);
-    connect(m_tools, &TrendsToolbar::thresholdWanted, this, &TrendsPage::askThreshold);
+    connect(m_side, &TrendsSide::thresholdWanted, this, &TrendsPage::askThreshold);
     connect(m_tools, &TrendsToolbar::exportWanted, this, &TrendsPage::askExport);
     connect(m_side, &TrendsSide::announced, this, &Page::announced);
     connect(m_grid, &ChartGrid::chartAdded, this, &TrendsPage::connectChart);
@@ -219,7 +219,7 @@ void TrendsPage::showContents()
     views.setVisible(hasStacks || hasUsers);
     showStage();
     m_side->showEvents();
-    m_tools->showThreshold(m_grid->showContents());
+    m_side->showThreshold(m_grid->showContents());
 }
 
 bool TrendsPage::eventFilter(QObject *watched, QEvent *event)
@@ -317,7 +317,7 @@ void TrendsPage::askThreshold(int threshold)
     };
     const ClusterStatePtr state = m_clusters.state(cluster);
     // Line and field keep the current value until the change is confirmed.
-    m_tools->resetThreshold();
+    m_side->resetThreshold();
     if (state->file->environment != ClusterFile::Environment::Production)
         return set();
     Prompts::Confirmation question;
@@ -458,7 +458,10 @@ void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::opti
         if (value)
             add(menu, tr("&Move the Threshold to %1").arg(words::count(*value)), {}, u"menuThresholdHere"_s,
                 [this, value] { askThreshold(*value); });
-        add(menu, tr("Set the &Threshold…"), {}, u"menuThreshold"_s, [this] { m_tools->editThreshold(); });
+        add(menu, tr("Set the &Threshold…"), {}, u"menuThreshold"_s, [this] {
+            m_tools->views().setCurrentIndex(TrendsToolbar::Overview);
+            m_side->editThreshold();
+        });
     }
     menu->addSeparator();
     menu->addMenu(m_tools->chartMenu());

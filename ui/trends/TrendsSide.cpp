@@ -3,11 +3,13 @@
 #include "ui/trends/TrendsSide.h"
 
 #include "ui/models/Words.h"
+#include "ui/parts/ButtonRole.h"
 #include "ui/parts/Label.h"
 #include "ui/trends/LegendList.h"
 #include "ui/widgets/ParagraphDelegate.h"
 
 #include <QListWidget>
+#include <QSpinBox>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -15,8 +17,8 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-TrendsSide::TrendsSide(TrendsModel &model, Theme &theme, QWidget *parent)
-    : Card(theme, tr("Nodes"), parent), m_model(model), m_theme(theme)
+TrendsSide::TrendsSide(TrendsModel &model, const OpenClusters &clusters, Theme &theme, QWidget *parent)
+    : Card(theme, tr("Nodes"), parent), m_model(model), m_clusters(clusters), m_theme(theme)
 {
     setObjectName(u"trendsSide"_s);
     setFlush();
@@ -55,11 +57,76 @@ TrendsSide::TrendsSide(TrendsModel &model, Theme &theme, QWidget *parent)
     connect(m_events, &QListWidget::itemActivated, this, show);
     body()->addWidget(new LegendList(model, theme, this));
     body()->addWidget(head);
+    m_when = new Label(theme, Label::Role::Caption, {}, this);
+    m_when->setObjectName(u"trendsWhen"_s);
+    m_when->setContentsMargins(theme.unit(1.25), 0, theme.unit(0.5), 0);
+    body()->addWidget(m_when);
     body()->addWidget(m_events, 1);
+    makeThreshold();
+}
+
+void TrendsSide::makeThreshold()
+{
+    m_thresholdBox = new QWidget(this);
+    auto *box = new QGridLayout(m_thresholdBox);
+    box->setContentsMargins(m_theme.unit(1.25), 0, m_theme.unit(1.25), m_theme.unit());
+    box->setSpacing(m_theme.unit(0.5));
+    m_threshold = new QSpinBox(m_thresholdBox);
+    m_threshold->setObjectName(u"trendsThreshold"_s);
+    m_threshold->setRange(0, 10'000'000);
+    m_threshold->setSingleStep(50);
+    m_threshold->setGroupSeparatorShown(true);
+    m_threshold->setSpecialValueText(tr("none"));
+    m_threshold->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_threshold->setKeyboardTracking(false);
+    m_threshold->setAccessibleName(tr("Threshold of goroutines"));
+    auto *label = new QLabel(tr("Th&reshold"), m_thresholdBox);
+    label->setBuddy(m_threshold);
+    auto *set = newButton(tr("Set"), u"trendsSetThreshold"_s);
+    connect(set, &QPushButton::clicked, this, [this] { Q_EMIT thresholdWanted(m_threshold->value()); });
+    connect(m_threshold, &QSpinBox::editingFinished, this, [this] {
+        // Only Enter applies the value, not leaving the field.
+        if (m_threshold->hasFocus())
+            Q_EMIT thresholdWanted(m_threshold->value());
+    });
+    box->addWidget(label, 0, 0, 1, 2);
+    box->addWidget(m_threshold, 1, 0);
+    box->addWidget(set, 1, 1);
+    box->setColumnStretch(0, 1);
+    body()->addWidget(m_thresholdBox);
+}
+
+void TrendsSide::showThreshold(bool hasThreshold)
+{
+    m_thresholdBox->setVisible(hasThreshold);
+    m_thresholdBox->setEnabled(!m_clusters.isRecorded());
+    for (QWidget *field : m_thresholdBox->findChildren<QWidget *>())
+        field->setToolTip(m_clusters.isRecorded()
+                              ? tr("This is a recording: its threshold cannot be changed.")
+                              : tr("A node with more goroutines than this is reported. Press Enter to set it."));
+    if (!m_threshold->hasFocus())
+        resetThreshold();
+}
+
+void TrendsSide::resetThreshold()
+{
+    m_threshold->setValue(m_model.threshold().value_or(0));
+}
+
+void TrendsSide::editThreshold()
+{
+    m_threshold->setFocus(Qt::ShortcutFocusReason);
+    m_threshold->selectAll();
 }
 
 void TrendsSide::showEvents()
 {
+    const TrendRange &range = m_model.range();
+    const bool isToNow = m_model.followsNow() && !m_clusters.isRecorded();
+    m_when->setText(
+        range.span() > 0
+            ? tr("%1 to %2").arg(trends::momentText(range.from), isToNow ? tr("now") : trends::momentText(range.to))
+            : QString());
     const std::vector<HistoryEvent> &events = m_model.events();
     const QDate today = QDateTime::fromMSecsSinceEpoch(m_model.utcNow()).date();
     QStringList texts;

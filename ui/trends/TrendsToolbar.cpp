@@ -4,15 +4,11 @@
 
 #include "ui/Page.h"
 #include "ui/models/Words.h"
-#include "ui/parts/Label.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/WrapLayout.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
-#include <QSpinBox>
 
 namespace rollcall {
 
@@ -35,60 +31,22 @@ TrendsToolbar::TrendsToolbar(TrendsModel &model, const OpenClusters &clusters, T
     m_views->addSegment(tr("Goroutines"), u"trendsGoroutines"_s);
     m_views->addSegment(tr("Users"), u"trendsUsers"_s);
     m_ranges = new QWidget(this);
-    m_details = new QWidget(this);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.unit());
-    WrapLayout *first = rowIn(nullptr);
-    column->addLayout(first);
-    column->addWidget(m_details);
+    WrapLayout *first = rowIn(this);
     first->addWidget(m_views);
     first->addStretch();
     first->addWidget(m_ranges);
     WrapLayout *ranges = rowIn(m_ranges);
     addRanges(*ranges);
 
-    WrapLayout *line = rowIn(m_details);
-    m_when = new Label(theme, Label::Role::Muted, {}, this);
-    m_when->setObjectName(u"trendsWhen"_s);
-    m_when->setWordWrap(false);
-    line->addWidget(m_when);
-    line->addStretch();
-
-    m_thresholdBox = new QWidget(this);
-    auto *box = new QHBoxLayout(m_thresholdBox);
-    box->setContentsMargins(0, 0, 0, 0);
-    box->setSpacing(m_theme.unit(0.5));
-    m_threshold = new QSpinBox(m_thresholdBox);
-    m_threshold->setObjectName(u"trendsThreshold"_s);
-    m_threshold->setRange(0, 10'000'000);
-    m_threshold->setSingleStep(50);
-    m_threshold->setGroupSeparatorShown(true);
-    m_threshold->setSpecialValueText(tr("none"));
-    m_threshold->setKeyboardTracking(false);
-    m_threshold->setAccessibleName(tr("Threshold of goroutines"));
-    auto *label = new QLabel(tr("Th&reshold"), m_thresholdBox);
-    label->setBuddy(m_threshold);
-    auto *set = Page::makeButton(this, tr("Set"), u"trendsSetThreshold"_s, {});
-    connect(set, &QPushButton::clicked, this, [this] { Q_EMIT thresholdWanted(m_threshold->value()); });
-    connect(m_threshold, &QSpinBox::editingFinished, this, [this] {
-        // Only Enter applies the value, not leaving the field.
-        if (m_threshold->hasFocus())
-            Q_EMIT thresholdWanted(m_threshold->value());
-    });
-    box->addWidget(label);
-    box->addWidget(m_threshold);
-    box->addWidget(set);
-    line->addWidget(m_thresholdBox);
-
-    const auto menuButton = [this](WrapLayout *row, const QString &text, const QString &name, const QString &tip) {
+    const auto menuButton = [this, ranges](const QString &text, const QString &name, const QString &tip) {
         QPushButton *button = Page::makeButton(this, text, name, tip);
         button->setMenu(new QMenu(text, button)); // the title is used where this becomes a submenu
-        row->addWidget(button);
-        return button->menu();
+        ranges->addWidget(button);
+        return button;
     };
-    m_chartMenu = menuButton(line, tr("&Charts"), u"trendsCharts"_s, tr("Which metrics are shown"));
-    m_exportMenu = menuButton(ranges, tr("E&xport"), u"trendsExport"_s, tr("Save the visible charts"));
+    m_charts = menuButton(tr("&Charts"), u"trendsCharts"_s, tr("Which metrics are shown"));
+    m_chartMenu = m_charts->menu();
+    m_exportMenu = menuButton(tr("E&xport"), u"trendsExport"_s, tr("Save the visible charts"))->menu();
     const auto add = [this](Format format, const QString &text, const QString &name) {
         QAction *action = m_exportMenu->addAction(text);
         action->setObjectName(name);
@@ -153,7 +111,7 @@ void TrendsToolbar::showRange()
     const TrendRange &range = m_model.range();
     const bool hasData = m_model.stage() == TrendsModel::Stage::Data;
     m_ranges->setVisible(hasData);
-    m_details->setVisible(hasData && m_views->currentIndex() != Goroutines);
+    m_charts->setVisible(m_views->currentIndex() != Goroutines);
     const std::vector<qint64> &spans = TrendsModel::spans();
     const auto known = std::ranges::find(spans, range.span());
     const int segment = std::min(UsualSpans, static_cast<int>(known - spans.begin()));
@@ -163,35 +121,6 @@ void TrendsToolbar::showRange()
     m_spans->setCurrentIndex(segment);
     m_back->setVisible(m_model.canZoomBack());
     m_now->setVisible(!m_model.followsNow());
-    const bool isToNow = m_model.followsNow() && !m_clusters.isRecorded();
-    m_when->setText(
-        range.span() > 0
-            ? tr("%1 to %2").arg(trends::momentText(range.from), isToNow ? tr("now") : trends::momentText(range.to))
-            : QString());
-}
-
-void TrendsToolbar::showThreshold(bool hasThreshold)
-{
-    m_thresholdBox->setVisible(hasThreshold);
-    m_thresholdBox->setEnabled(!m_clusters.isRecorded());
-    for (QWidget *field : m_thresholdBox->findChildren<QWidget *>())
-        field->setToolTip(m_clusters.isRecorded()
-                              ? tr("This is a recording: its threshold cannot be changed.")
-                              : tr("A node with more goroutines than this is reported. Press Enter to set it."));
-    if (!m_threshold->hasFocus())
-        resetThreshold();
-}
-
-void TrendsToolbar::resetThreshold()
-{
-    m_threshold->setValue(m_model.threshold().value_or(0));
-}
-
-void TrendsToolbar::editThreshold()
-{
-    m_views->setCurrentIndex(Overview);
-    m_threshold->setFocus(Qt::ShortcutFocusReason);
-    m_threshold->selectAll();
 }
 
 } // namespace rollcall

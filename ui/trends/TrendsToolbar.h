@@ -9,15 +9,13 @@
 
 class QMenu;
 class QPushButton;
-class QSpinBox;
 
 namespace rollcall {
 
-class Label;
 class SegmentedSwitch;
 class WrapLayout;
 
-/// The controls above the charts: the view, the time range, the threshold, and the menus for charts and export.
+/// The controls above the charts: the view, the time range, and the menus for charts and export.
 class TrendsToolbar final : public QWidget
 {
     Q_OBJECT
@@ -33,12 +31,8 @@ public:
     QMenu *exportMenu() const { return m_exportMenu; }
     void showRange();
     void fillChartMenu();
-    void showThreshold(bool hasThreshold);
-    void resetThreshold();
-    void editThreshold();
 
 Q_SIGNALS:
-    void thresholdWanted(int threshold);
     void exportWanted(rollcall::TrendsToolbar::Format format);
 
 private:
@@ -49,15 +43,12 @@ private:
     Theme &m_theme;
     SegmentedSwitch *m_views = nullptr;
     QWidget *m_ranges = nullptr;
-    QWidget *m_details = nullptr; ///< the second row, which the goroutines lack
     SegmentedSwitch *m_spans = nullptr;
     QPushButton *m_back = nullptr;
     QPushButton *m_now = nullptr;
-    Label *m_when = nullptr;
+    QPushButton *m_charts = nullptr;
     QMenu *m_chartMenu = nullptr;
     QMenu *m_exportMenu = nullptr;
-    QWidget *m_thresholdBox = nullptr;
-    QSpinBox *m_threshold = nullptr;
 };
 
 } // namespace rollcall

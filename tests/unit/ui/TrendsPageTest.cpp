@@ -433,7 +433,7 @@ TEST_F(TrendsPageTest, ExportsWhatIsSeen)
         return file.readAll();
     };
     const QImage image = QImage::fromData(save("trendsPng", u"a.png"_s), "PNG");
-    EXPECT_EQ(image.width(), chart().width() * 2);
+    EXPECT_EQ(image.width(), (chart(1).geometry().right() + 1) * 2);
     const QByteArray svg = save("trendsSvg", u"a.svg"_s);
     EXPECT_TRUE(svg.contains("<svg"));
     EXPECT_TRUE(svg.contains("Goroutines"));
@@ -525,6 +525,18 @@ TEST_F(TrendsPageTest, ASpikeOfOneSampleIsInTheDrawing)
     const QRect top(at(now - 30 * Minute, 580) - QPoint(3, 1), QSize(7, 4));
     EXPECT_GT(pixels(colour(0), top), 0);
     EXPECT_EQ(pixels(colour(0), top.translated(40, 0)), 0);
+}
+
+TEST_F(TrendsPageTest, HasOneToolbarAndTwoColumnsWhereTheyFit)
+{
+    fill();
+    open();
+    ASSERT_GE(page().charts().size(), 2U);
+    EXPECT_TRUE(waitFor([this] { return chart(1).y() == chart(0).y() && chart(1).x() > chart(0).x(); }));
+    EXPECT_LT(page().findChild<TrendsToolbar *>()->height(), 2 * child<QPushButton>("trendsCharts").height());
+    window().resize(800, 600);
+    EXPECT_TRUE(waitFor([this] { return chart(1).y() > chart(0).y() && chart(1).x() == chart(0).x(); }));
+    EXPECT_EQ(chart(1).width(), chart(1).parentWidget()->width());
 }
 
 TEST_F(TrendsPageTest, DashesGoOnFromPointToPoint)
