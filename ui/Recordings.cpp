@@ -68,7 +68,6 @@ void Recordings::open(const QString &path, MainWindow *asker)
         std::unique_ptr<RecordedCluster> recording = std::move(*at);
         m_loading.erase(at);
         if (done.ok()) {
-            recording->toEnd();
             show(add(std::move(recording), nullptr));
             return;
         }
@@ -107,18 +106,17 @@ void Recordings::loadRecordingOf(RecordingWindow &made)
             return bundle.dropRecording(done.error().message);
         RecordedCluster &recording = made.recording();
         recording.setBundledAt(bundle.judgement().at);
-        recording.toEnd();
         const auto arrived = [this, &made, &bundle] {
             // A board from before the outage would hide it. So would one of a single round, which has read no logs.
             const RecordedCluster &board = made.recording();
             const State ofFiles = bundle.judgement().state;
             const bool hides = (board.endsEarly() && ofFiles == State::Critical) ||
                                (board.isOneMoment() && ofFiles >= State::Warning && ofFiles > board.state({})->state);
-            if (!hides)
+            if (!hides && made.window().currentPage()->id() == u"bundle") // unless the user has moved on
                 made.window().shell().reset();
             show(made);
         };
-        if (recording.isPending()) // until then, the board is that of the recording's start
+        if (recording.isPending())
             connect(&recording, &Timeline::shown, &made, arrived, Qt::SingleShotConnection);
         else
             arrived();

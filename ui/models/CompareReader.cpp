@@ -6,10 +6,17 @@
 #include "ui/models/BundleComparison.h"
 #include "ui/models/NodeComparison.h"
 #include "ui/models/TimeComparison.h"
+#include "ui/models/Timeline.h"
 #include <algorithm>
 #include <utility>
 
 namespace rollcall {
+
+static bool showsNoMoment(const OpenClusters &clusters)
+{
+    const auto *timeline = qobject_cast<const Timeline *>(&clusters);
+    return timeline && timeline->isBlank();
+}
 
 CompareReader::CompareReader(OpenClusters &clusters) : m_clusters(clusters)
 {
@@ -37,7 +44,7 @@ void CompareReader::read(const Subject &subject)
 void CompareReader::refresh()
 {
     m_isStale = m_subject.mode != Mode::Bundles;
-    if (m_isStale && !isReading() && !m_rest.isActive())
+    if (m_isStale && (showsNoMoment(m_clusters) || (!isReading() && !m_rest.isActive())))
         start(false);
 }
 
@@ -66,6 +73,8 @@ void CompareReader::start(bool isAwaited)
     if (!state)
         return finish({.emptyTitle = tr("No cluster is open"),
                        .emptyText = tr("The settings and software of its nodes appear here, differences first.")});
+    if (showsNoMoment(m_clusters))
+        return finish({.emptyTitle = tr("Reading this moment…")});
     const auto compare = [state, product = m_subject.product, files = m_subject.files.isEmpty() ? nullptr : m_files] {
         CompareSheet sheet = NodeComparison::of(*state, product, files.get());
         if (files && !files->unread.isEmpty())

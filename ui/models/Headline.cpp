@@ -128,6 +128,12 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster, const QStrin
     const std::vector<ClusterKey> keys = cluster.isValid() ? std::vector{cluster} : clusters.worstFirst();
     if (keys.empty())
         return line;
+    if (clusters.isBlank()) {
+        line.state = State::Unknown;
+        line.isGrey = true;
+        line.verdict = tr("Reading this moment…");
+        return line;
+    }
     const ClusterStatePtr worst = clusters.state(keys.front());
     const QString name = Wording::plain(worst->file->name, 60);
     line.state = stableOf(worst)->isOffline ? State::Unknown : stableOf(worst)->state;

@@ -69,6 +69,11 @@ void LiveTimeline::select(ClusterKey cluster)
     readOutline();
 }
 
+QString LiveTimeline::file() const
+{
+    return m_history ? storedhistory::recordingIn(m_history->folder()) : QString();
+}
+
 Milliseconds LiveTimeline::shortestGap() const
 {
     const auto file = m_live.state(m_cluster)->file;
@@ -156,7 +161,7 @@ void LiveTimeline::seek()
         return;
     }
     if (!m_reader)
-        m_reader = std::make_unique<MomentReader>(storedhistory::recordingIn(m_history->folder()));
+        m_reader = std::make_unique<MomentReader>(file());
     m_readingDetails = {};
     m_isPending = true;
     if (!m_readingBoard.isRunning())

@@ -24,6 +24,7 @@ public:
 
     /// Selecting another cluster returns to the present.
     void select(ClusterKey cluster) override;
+    QString file() const override;
     bool endsLive() const override { return true; }
 
     bool isRecorded() const override { return m_past != nullptr; }

@@ -7,6 +7,7 @@
 #include "platform/BackgroundTask.h"
 #include "report/IncidentSource.h"
 #include "ui/models/Words.h"
+#include "watch/replay/StoredBoard.h"
 
 #include <algorithm>
 
@@ -15,11 +16,20 @@ namespace rollcall {
 namespace {
 
 constexpr ClusterKey TheOne{0};
+/// Until then the previous state stays, so that stepping and dragging do not flicker.
+constexpr Milliseconds LongestStale{300};
 
 } // namespace
 
 RecordedCluster::RecordedCluster(const QString &path, Clock &clock, QObject *parent)
     : Timeline(clock, parent),
+      m_time(clock),
+      m_patience(clock.makeTimer([this] {
+          if (!m_isOpen || m_shown == m_moment)
+              return;
+          goBlank();
+          Q_EMIT changed(TheOne);
+      })),
       m_path(path),
       m_reader(std::make_unique<RecordingReader>(path)),
       m_samples(
@@ -63,8 +73,12 @@ Job RecordedCluster::load(std::function<void(const Result<void> &)> done)
         }
         m_outline = std::forward<decltype(outline)>(outline).value();
         m_state = m_outline.first;
-        m_moment = m_shown = m_readTo = m_state->utc;
-        m_end = m_outline.end;
+        m_shown = m_readTo = m_state->utc;
+        m_moment = m_end = m_outline.end;
+        if (m_shown != m_moment) {
+            ask();
+            goBlank();
+        }
         m_isOpen = true;
         Q_EMIT opened(TheOne);
         done(Result<void>());
@@ -102,6 +116,23 @@ QString RecordedCluster::name() const
     return Wording::plain(m_state->file->name, 60);
 }
 
+void RecordedCluster::seek()
+{
+    ask();
+    // Playback waits for each moment, so its state is never far behind.
+    if (!isPlaying() && !m_patience->isActive())
+        m_patience->startAt(m_time.now() + LongestStale);
+}
+
+void RecordedCluster::goBlank()
+{
+    m_state = storedboard::unknown(*m_state, m_moment);
+    m_shown = {};
+    m_isPreview = false;
+    m_answers.clear();
+    m_answersOf = {};
+}
+
 void RecordedCluster::ask() const
 {
     m_isPending = true;
@@ -115,6 +146,9 @@ void RecordedCluster::arrive(const RecordedMoment &moment, bool isPreview)
     m_state = moment.state;
     m_answersOf = moment.target;
     m_answers = moment.answers;
+    m_patience->stop();
+    if (m_shown != m_moment)
+        m_patience->startAt(m_time.now() + LongestStale);
     m_isPending = isPreview || m_shown != m_moment || m_answersOf != m_target;
     Q_EMIT changed(TheOne);
     Q_EMIT shown();
@@ -127,6 +161,8 @@ std::vector<ClusterKey> RecordedCluster::keys() const
 
 QString RecordedCluster::notice(ClusterKey) const
 {
+    if (isBlank())
+        return tr("Recording of %1, not live. The moment chosen below is still being read.").arg(name());
     QString notice =
         isOneMoment()
             ? tr("Recording of %1, not live. It holds only one moment: %2.").arg(name(), words::fullMoment(m_shown))

@@ -24,12 +24,11 @@ public:
     ~RecordedCluster() override;
 
     /// Call this first, and only once. `done` gets an error that can be shown to the user; on success the cluster is
-    /// open at its first complete state.
+    /// open at its last moment, and blank until that has been read.
     Job load(std::function<void(const Result<void> &)> done);
     /// The first call finds them, in the background. The answer is never null.
     Job readIncidents(std::function<void(std::shared_ptr<const IncidentSource> &&)> done);
-    /// The path of the recording.
-    const QString &file() const { return m_path; }
+    QString file() const override { return m_path; }
     /// For the recording in a bundle: when that was made.
     void setBundledAt(const QDateTime &utc) { m_bundledAt = utc; }
     /// Whether it ends well before its bundle was made.
@@ -57,11 +56,14 @@ public:
     TimePoint now() const override;
 
 private:
-    void seek() override { ask(); }
+    void seek() override;
+    void goBlank();
     void ask() const;
     void arrive(const RecordedMoment &moment, bool isPreview);
     QString name() const;
 
+    Clock &m_time;
+    std::unique_ptr<Timer> m_patience; ///< until a state of another moment goes blank
     QString m_path;
     QDateTime m_bundledAt;
     std::unique_ptr<RecordingReader> m_reader;

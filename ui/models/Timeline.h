@@ -18,6 +18,8 @@ public:
 
     /// Its times are invalid while there is nothing to show.
     const RecordingOutline &outline() const { return m_outline; }
+    /// The path of the recording; empty if there is none.
+    virtual QString file() const = 0;
     /// Selects the cluster that the outline and the moment apply to.
     virtual void select(ClusterKey) {}
     /// Whether end() is the present.
@@ -31,6 +33,8 @@ public:
     QDateTime shownMoment() const { return m_shown; }
     /// Whether more of the selected moment is still being read.
     bool isPending() const { return m_isPending; }
+    /// Whether it is being read for so long that no moment is shown. Nothing is known of any node then.
+    bool isBlank() const { return m_isPending && !m_shown.isValid(); }
     /// How far the recording has been read. Later moments take longer to load.
     QDateTime readTo() const { return m_readTo; }
     /// The last moment that can be shown: before the outline's end if the file is damaged.

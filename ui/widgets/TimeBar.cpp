@@ -198,7 +198,6 @@ void TimeBar::refresh()
     const RecordingOutline &outline = m_timeline.outline();
     const qint64 length = std::max<qint64>(1, outline.begin.msecsTo(m_timeline.end()));
     const int percent = static_cast<int>(outline.begin.msecsTo(m_timeline.readTo()) * 100 / length);
-    // While the selected moment is still loading, the previous one remains visible.
     const bool isWaiting = m_timeline.isPending() && m_timeline.moment() > m_timeline.readTo();
     m_progress->setVisible(!isWhole);
     m_progress->setText(isWaiting ? tr("Reading up to this moment: %1 %").arg(percent) : tr("Read: %1 %").arg(percent));

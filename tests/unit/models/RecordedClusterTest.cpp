@@ -78,7 +78,8 @@ TEST_F(RecordedClusterTest, IsTheBoardOfTheMoment)
     const Result<void> loaded = load(cluster);
     ASSERT_TRUE(loaded) << loaded.error().message.toStdString();
     ASSERT_EQ(cluster.keys().size(), 1U);
-    EXPECT_EQ(cluster.moment(), cluster.outline().changes.front().utc);
+    EXPECT_EQ(cluster.moment(), cluster.outline().end);
+    boardOf(cluster);
     EXPECT_EQ(cluster.state(key(cluster))->file->name, u"production"_s);
     EXPECT_EQ(cluster.caption(), u"Recording of production, not live"_s);
     EXPECT_TRUE(cluster.notice(key(cluster)).startsWith(u"Recording of production, not live."_s));
@@ -95,6 +96,26 @@ TEST_F(RecordedClusterTest, IsTheBoardOfTheMoment)
     cluster.setMoment(m_before);
     EXPECT_EQ(boardOf(cluster)->target(TargetId{1}).state, State::Ok);
     EXPECT_EQ(changes, 3);
+}
+
+TEST_F(RecordedClusterTest, KnowsNothingUntilItHasReachedItsMoment)
+{
+    RecordedCluster cluster(m_path, m_clock);
+    std::optional<State> atFirst;
+    QObject::connect(&cluster, &OpenClusters::opened, &cluster,
+                     [&](ClusterKey key) { atFirst = cluster.state(key)->state; });
+    ASSERT_TRUE(load(cluster));
+    EXPECT_EQ(atFirst, State::Unknown);
+    EXPECT_EQ(boardOf(cluster)->state, State::Ok);
+
+    cluster.setMoment(m_down);
+    EXPECT_FALSE(cluster.isBlank()) << "a quick step must not flicker";
+    m_clock.advance(1s);
+    EXPECT_TRUE(cluster.isBlank());
+    EXPECT_EQ(cluster.state(key(cluster))->target(TargetId{1}).state, State::Unknown);
+    EXPECT_EQ(boardOf(cluster)->state, State::Critical);
+    m_clock.advance(1s);
+    EXPECT_FALSE(cluster.isBlank());
 }
 
 TEST_F(RecordedClusterTest, CountsAgesAgainstTheRecordedMoment)
@@ -191,6 +212,7 @@ TEST_F(RecordedClusterTest, PlayWaitsForTheBoard)
     ASSERT_TRUE(load(cluster));
     cluster.setSpeed(60);
     cluster.setPlaying(true);
+    boardOf(cluster);
     m_clock.advance(100ms);
     const QDateTime first = cluster.moment();
     EXPECT_TRUE(cluster.isPending());

@@ -11,6 +11,7 @@
 #include "ui/models/Words.h"
 #include "ui/trends/TrendsPage.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeBar.h"
 #include "ui/widgets/TimeSlider.h"
 
@@ -239,6 +240,24 @@ TEST_F(RecordingWindowTest, OpensAtItsLastMoment)
     arrive();
     EXPECT_EQ(recording().state(recording().keys().front())->state, State::Ok);
     EXPECT_EQ(recording().shownMoment(), recording().outline().end);
+}
+
+TEST_F(RecordingWindowTest, SaysThatItIsReadingInsteadOfShowingAnotherMoment)
+{
+    QString atFirst;
+    QObject::connect(&recordings, &Recordings::opened, &recordings, [&](RecordingWindow *made) {
+        atFirst = made->window().findChild<QLabel *>(u"verdict"_s)->text();
+    });
+    arrive();
+    EXPECT_EQ(atFirst, u"Reading this moment…"_s);
+
+    opened().window().showPage(u"compare"_s);
+    recording().setMoment(*s_down);
+    clock.advance(1s); // no event comes through, so the moment cannot have arrived
+    EXPECT_EQ(textOf("verdict"), u"Reading this moment…"_s);
+    EXPECT_TRUE(speech::textIn(*opened().window().currentPage()).contains(u"Reading this moment…"_s));
+    arrive();
+    EXPECT_TRUE(textOf("verdict").startsWith(u"app2 is down"_s));
 }
 
 TEST_F(RecordingWindowTest, KeysAlone)
