@@ -57,6 +57,7 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
     : Page(context, parent), m_bundles(bundles)
 {
     QVBoxLayout *whole = makeBody();
+    m_body = whole;
     m_report = new BundleReport([this] { return job() ? job()->content() : nullptr; }, m_theme, this);
     makeHeader(*whole);
     makeStatus(*whole);
@@ -148,6 +149,7 @@ void BundlePage::makeStatus(QBoxLayout &layout)
     m_options->button()->setObjectName(u"bundleOptions"_s);
     m_options->body()->addWidget(m_form);
     m_status->body()->addWidget(m_options);
+    connect(m_options, &Fold::toggled, this, &BundlePage::refresh);
 
     m_warningsCard = new Card(m_theme, {}, this);
     m_warningsCard->setTone(Tone::Warning);
@@ -248,8 +250,9 @@ void BundlePage::refresh()
     m_folder->setVisible(isFinished && !shown->result().output.isEmpty());
     m_bar->setVisible(isBusy);
     m_options->setVisible(isIdle);
-    m_table->setVisible(isIdle || phase == BundleJob::Phase::Collecting);
-    m_report->setVisible(shown && !m_table->isVisibleTo(this));
+    m_table->setVisible(isIdle ? m_options->isOpen() : phase == BundleJob::Phase::Collecting);
+    m_report->setVisible(shown && !isIdle && phase != BundleJob::Phase::Collecting);
+    m_body->setStretch(m_body->count() - 1, m_table->isHidden() && m_report->isHidden() ? 1 : 0);
     m_report->tabs()->setHidden(m_report->isHidden());
     m_title->setVisible(m_report->isHidden());
     m_title->setText(shown ? tr("Collect a bundle") : tr("Bundle"));

@@ -80,6 +80,7 @@ private:
     Label *m_summary = nullptr;
     QProgressBar *m_bar = nullptr;
     BundleForm *m_form = nullptr;
+    QBoxLayout *m_body = nullptr;
     Card *m_table = nullptr;
     BundleReport *m_report = nullptr;
 };

@@ -227,6 +227,12 @@ void ComparePage::showMismatch(TargetId target)
 void ComparePage::read()
 {
     listProducts();
+    const ClusterStatePtr state = m_cluster.state();
+    const bool isAlone = state && state->file->nodes.size() == 1 && !m_clusters.isOneMoment();
+    QAbstractButton *nodes = m_mode->segment(int(Mode::Nodes));
+    if (mode() != Mode::Bundles && (isAlone || nodes->isHidden()))
+        m_mode->setCurrentIndex(int(isAlone ? Mode::Time : Mode::Nodes));
+    nodes->setHidden(isAlone);
     m_reader.read({mode(), m_cluster, m_product->currentData().toString(), m_before, m_after, openedFiles()});
     m_isAwaited = true;
     showSheet();

@@ -50,7 +50,7 @@ public:
     }
 
 private:
-    /// Hollow for what is over. The summary is green only while nothing is open.
+    /// The summary is green only while nothing is open.
     static Tone markOf(const QModelIndex &index)
     {
         const auto *model = static_cast<const IncidentsModel *>(index.model());
@@ -59,7 +59,9 @@ private:
             return Tone::Accent;
         if (item->row.isOngoing)
             return toneOf(item->row.severity);
-        return item->incident || model->firstOpenRow() >= 0 ? Tone::Neutral : Tone::Ok;
+        if (item->incident)
+            return Tone::Over;
+        return model->firstOpenRow() >= 0 ? Tone::Neutral : Tone::Ok;
     }
 
     static QString noteOf(const QModelIndex &index)

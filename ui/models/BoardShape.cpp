@@ -87,6 +87,14 @@ Path BoardShape::pathBetween(const TargetState &proxy, const TargetState &node)
                : Path::Unobserved;
 }
 
+std::size_t BoardShape::endOfFrame(std::size_t first, std::size_t end) const
+{
+    std::size_t last = first;
+    for (std::size_t i = first; i < end && (nodes[i].island == nodes[first].island || nodes[i].island < 0); ++i)
+        last = nodes[i].island == nodes[first].island ? i : last;
+    return last + 1;
+}
+
 BoardShape BoardShape::of(const BoardModel &model)
 {
     if (model.isFiltered() || model.rowCount() != model.tileCount() + 1)

@@ -45,6 +45,9 @@ struct BoardShape
     /// Empty unless the model shows one whole cluster with one to six nodes.
     static BoardShape of(const BoardModel &model);
     static Path pathBetween(const TargetState &proxy, const TargetState &node);
+    /// The end of the frame that begins at `nodes[first]`, in a line that ends at `end`. It reaches over nodes whose
+    /// lists are unknown, so that a stopped node does not look like a split.
+    std::size_t endOfFrame(std::size_t first, std::size_t end) const;
 
     bool operator==(const BoardShape &) const = default;
 

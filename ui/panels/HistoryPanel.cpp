@@ -193,7 +193,9 @@ CardLines HistoryPanel::pastOf(const PeriodInput &period) const
                      .text = row.title,
                      .lead = when(row.begin),
                      .note = row.isOngoing || row.incident == 0 ? row.length : tr("%1 · over").arg(row.length),
-                     .tone = row.incident == 0 ? Tone::Accent : toneOf(row.severity),
+                     .tone = row.incident == 0 ? Tone::Accent
+                             : row.isOngoing   ? toneOf(row.severity)
+                                               : Tone::Over,
                      .link = {.page = u"incidents"_s, .incident = row.incident, .search = row.procedure}});
     }
     const std::vector<ChangeLine> changes = latestChanges(period, style.wording);

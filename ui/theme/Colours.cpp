@@ -161,6 +161,7 @@ const QColor &Colours::ink(Tone tone) const
 {
     switch (tone) {
     case Tone::Neutral:
+    case Tone::Over:
         return secondary;
     case Tone::Accent:
         return info;
@@ -181,6 +182,8 @@ const QColor &Colours::shape(Tone tone) const
     switch (tone) {
     case Tone::Neutral:
         return control;
+    case Tone::Over:
+        return unknown;
     case Tone::Accent:
         return info;
     case Tone::Ok:

@@ -9,8 +9,9 @@
 
 namespace rollcall {
 
-/// What the colour of a text, chip, card or mark means. Accent also stands for notes and planned work.
-enum class Tone { Neutral, Accent, Ok, Unknown, Warning, Critical };
+/// What the colour of a text, chip, card or mark means. Accent also stands for notes and planned work, and Over for
+/// incidents that have ended.
+enum class Tone { Neutral, Over, Accent, Ok, Unknown, Warning, Critical };
 
 Tone toneOf(State state);
 Tone toneOf(Severity severity);

@@ -40,6 +40,15 @@ Shape shapeOf(Severity severity)
     return Shape::Ring;
 }
 
+Shape shapeOf(Tone tone)
+{
+    for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical}) {
+        if (toneOf(state) == tone)
+            return shapeOf(state);
+    }
+    return tone == Tone::Over ? Shape::Disc : Shape::Diamond;
+}
+
 namespace {
 
 QPolygonF regular(const QRectF &box, int corners, double turn)
@@ -135,12 +144,7 @@ void paintMark(QPainter &painter, const QRectF &box, Tone tone, const Colours &c
         painter.restore();
         return;
     }
-    Shape shape = Shape::Diamond;
-    for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical}) {
-        if (toneOf(state) == tone)
-            shape = shapeOf(state);
-    }
-    paintShape(painter, box, shape, colours.shape(tone), colours.card);
+    paintShape(painter, box, shapeOf(tone), colours.shape(tone), colours.card);
 }
 
 QPixmap markPixmap(Tone tone, const Colours &colours, int size, double devicePixelRatio)

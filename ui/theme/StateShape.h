@@ -17,6 +17,7 @@ enum class Shape { Disc, Triangle, Octagon, Ring, Diamond };
 
 Shape shapeOf(State state);
 Shape shapeOf(Severity severity);
+Shape shapeOf(Tone tone);
 
 /// Painted rather than loaded, which needs no file at startup and is sharp at every scale. `hole` is the colour of the
 /// sign.

@@ -194,7 +194,7 @@ void ShapeDiagram::paintLinks(QPainter &painter) const
     }
 }
 
-/// Tiles keep their places, so an island may come in several frames, which then name its nodes.
+/// Tiles keep their places, so a frame that holds other nodes than its island names them.
 void ShapeDiagram::paintIslands(QPainter &painter) const
 {
     const Colours &colours = m_theme->colours();
@@ -204,8 +204,9 @@ void ShapeDiagram::paintIslands(QPainter &painter) const
     std::vector<QPointF> breaks;
     for (auto first = m_nodes.begin(), end = first; first != m_nodes.end(); first = end) {
         const auto isBeside = [first](const Box &box) { return box.rect.top() == first->rect.top(); };
-        end = std::find_if(first, m_nodes.end(),
-                           [&](const Box &box) { return box.part.island != first->part.island || !isBeside(box); });
+        const auto lineEnd = std::find_if_not(first, m_nodes.end(), isBeside) - m_nodes.begin();
+        end = m_nodes.begin() +
+              std::ptrdiff_t(m_shape.endOfFrame(std::size_t(first - m_nodes.begin()), std::size_t(lineEnd)));
         if (first->part.island < 0)
             continue;
         const BoardShape::Island &island = m_shape.islands[std::size_t(first->part.island)];
@@ -214,9 +215,10 @@ void ShapeDiagram::paintIslands(QPainter &painter) const
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(isSick ? colours.shape(toneOf(island.state)) : colours.control, 1, Qt::DashLine));
         painter.drawRoundedRect(QRectF(frame).adjusted(0.5, 0.5, -0.5, -0.5), Theme::CardRadius, Theme::CardRadius);
-        const QString label = end - first == island.names.size()
-                                  ? island.label
-                                  : BoardShape::tr("%1: %2").arg(island.label, island.names.join(u", "));
+        const bool isExact = end - first == island.names.size() &&
+                             std::none_of(first, end, [](const Box &box) { return box.part.island < 0; });
+        const QString label =
+            isExact ? island.label : BoardShape::tr("%1: %2").arg(island.label, island.names.join(u", "));
         const QRect line(first->rect.left() + 2, frame.top(), frame.width() - 2 * rim - 2, frameTop());
         painter.setPen(isSick ? colours.ink(toneOf(island.state)) : colours.secondary);
         painter.drawText(line, Qt::AlignVCenter, painter.fontMetrics().elidedText(label, Qt::ElideRight, line.width()));

@@ -3,6 +3,7 @@
 #include "WindowFixture.h"
 #include "cluster/RuleSettings.h"
 #include "support/ClippedText.h"
+#include "ui/models/BoardShape.h"
 #include "ui/panels/ProblemSheet.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/SegmentedSwitch.h"
@@ -210,6 +211,17 @@ TEST_F(BoardCardsTest, TheMapFramesTheNodesThatSeeEachOtherAndMovesNoTile)
               u"app1, app2, app3: Not all see each other"_s);
     EXPECT_EQ(framesOf(nodes(3).agreed().staleLists(2, std::chrono::minutes(5))), u"app1, app2: See each other"_s);
     EXPECT_EQ(framesOf(nodes(3).agreed().paused()), QString());
+}
+
+TEST_F(BoardCardsTest, AStoppedNodeDividesNoFrameButASplitDoes)
+{
+    const ClusterKey key = clusters.add(nodes(3).agreed().breakDown(1).staleLists(1, std::chrono::minutes(1)));
+    settleLayouts();
+    EXPECT_EQ(BoardShape::of(model()).endOfFrame(0, 3), 3U);
+    EXPECT_EQ(BoardShape::of(model()).endOfFrame(0, 2), 1U) << "the third is in the next line";
+    clusters.publish(key, nodes(3).agreed().split({0, 2}, {1}).state());
+    settleLayouts();
+    EXPECT_EQ(BoardShape::of(model()).endOfFrame(0, 3), 1U);
 }
 
 TEST_F(BoardCardsTest, AmongManyNodesTheCardLeadsToWhoSeesWhom)

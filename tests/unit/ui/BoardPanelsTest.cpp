@@ -5,6 +5,7 @@
 #include "cluster/RuleSettings.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TimePlot.h"
+#include "ui/parts/MarkedLine.h"
 
 using namespace rollcall;
 using namespace rollcall::test;
@@ -28,6 +29,8 @@ TEST_F(BoardPanels, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     EXPECT_TRUE(child("whatHappened").isVisible());
     ASSERT_TRUE(waitFor([this] { return text("boardChanges").find("· over") != std::string::npos; }));
     EXPECT_THAT(text("boardChanges"), HasSubstr("app2 was down"));
+    for (const MarkedLine *line : child("boardChanges").findChildren<MarkedLine *>())
+        EXPECT_EQ(line->mark() == Tone::Over, line->text() == u"app2 was down") << qPrintable(line->text());
     EXPECT_THAT(text("whatHappened"), HasSubstr("100 %\navailable · watched for only"));
     EXPECT_THAT(text("whatHappened"), HasSubstr(" · impact unknown for "));
     child("boardChanges").findChild<QAbstractButton *>(u"to.incidents"_s)->click();

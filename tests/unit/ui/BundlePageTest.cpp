@@ -127,7 +127,9 @@ TEST_F(BundlePageTest, AppliesTheChoices)
     openCluster();
     open();
     EXPECT_FALSE(find<QCheckBox>("bundleLogs").isVisible());
+    EXPECT_FALSE(find<QWidget>("bundleItems").isVisible());
     click("bundleOptions");
+    EXPECT_TRUE(find<QWidget>("bundleItems").isVisible());
     EXPECT_TRUE(find<QCheckBox>("bundleLogs").isVisible());
     find<QCheckBox>("bundleLogs").click();
     find<QLineEdit>("bundleKey").setText(u" ops@example.com "_s);

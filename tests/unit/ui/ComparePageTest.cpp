@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/ComparePage.h"
+#include "ui/shell/Shell.h"
 
 #include "WindowFixture.h"
 #include "platform/SavedFile.h"
@@ -192,6 +193,20 @@ TEST_F(ComparePageTest, OverTimeListsEachChangeOnceNewestFirst)
     EXPECT_THAT(rows(), testing::HasSubstr("Version,10.5.0,10.11.2,app1 and app2,"));
     click("compareAll");
     EXPECT_EQ(table().model()->index(0, 0).data().toString(), u"app3 restarted"_s);
+}
+
+TEST_F(ComparePageTest, OneServerIsOnlyComparedOverTime)
+{
+    const ClusterKey many = clusters.add(nodes(3));
+    const ClusterKey one = clusters.add(nodes(1, u"small"_s));
+    window().shell().showCluster(one);
+    open();
+    EXPECT_FALSE(child<QAbstractButton>("compareNodes").isVisible());
+    EXPECT_TRUE(child<QAbstractButton>("compareTime").isChecked());
+    window().shell().showCluster(many);
+    awaitSheet();
+    EXPECT_TRUE(child<QAbstractButton>("compareNodes").isVisible());
+    EXPECT_TRUE(child<QAbstractButton>("compareNodes").isChecked());
 }
 
 TEST_F(ComparePageTest, ComparesTwoBundlesWithoutAClusterAndNamesTheOneThatItCannotRead)
