@@ -118,7 +118,7 @@ void MainWindow::addPages()
     add(incidents);
     add(new TrendsPage(timed));
     add(new ComparePage(timed, m_parts.guide != nullptr));
-    add(new GossipPage(timed));
+    add(new GossipPage(timed, *m_timeline));
     if (m_parts.bundles || m_parts.opened)
         add(new LogsPage(live, m_parts.bundles, m_parts.guide));
     if (m_parts.guide || m_parts.bundles || m_parts.opened)

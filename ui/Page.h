@@ -46,6 +46,7 @@ struct Link
     qint64 incident = 0;
     QString search = {}; ///< words for the settings, or the name of a node in place of `target`
     qint64 logRow = -1;  ///< an entry in the logs of the bundle that is shown
+    int problem = -1;    ///< for the board's card, in the diagnosis of the state that is shown
 
     /// `place` at that moment, or the charts of that time if it is too old for the time strip.
     static Link at(const QDateTime &moment, const QDateTime &now, Link place);

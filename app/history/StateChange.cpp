@@ -66,6 +66,7 @@ QJsonObject targetOutline(const TargetState &target)
     mark(u"token"_s, target.settings.token.has_value());
     mark(u"doubtful"_s, target.facts.reachability.kind == Reachability::Kind::Doubtful);
     mark(u"held"_s, target.held && target.held->isCurrent);
+    mark(u"listed"_s, target.listed && target.listed->isCurrent);
     if (target.version)
         out.insert(u"version"_s, *target.version);
     out.insert(u"product"_s, target.settings.product);
@@ -89,6 +90,8 @@ TargetStatePtr targetFrom(const QJsonObject &json, TargetId id)
         target->facts.reachability.kind = Reachability::Kind::Doubtful;
     if (json.value("held"_L1).toBool())
         target->held = BeliefRow{};
+    if (json.value("listed"_L1).toBool())
+        target->listed = BeliefRow{};
     if (json.contains("version"_L1))
         target->version = json.value("version"_L1).toString();
     return target;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/gossip/BeliefMatrixView.h"
 
-#include "ui/gossip/BeliefMark.h"
 #include "ui/theme/StateShape.h"
 #include "ui/widgets/Speech.h"
 
@@ -16,9 +15,6 @@
 namespace rollcall {
 
 namespace {
-
-/// The smallest cell size at which the two halves of a split cell can be distinguished.
-constexpr int SplitFrom = 18;
 
 void showPlainTip(const QPoint &at, const QString &text, QWidget *widget, const QRect &rect)
 {
@@ -42,21 +38,14 @@ public:
         const int row = index.row();
         const int column = index.column();
         painter->fillRect(option.rect, colours.card);
-        // The grid consists of the right and bottom edge of each cell.
-        const QRect cell = option.rect.adjusted(0, 0, -1, -1);
-        if (row == column)
-            paintSelf(*painter, cell, colours);
-        else
-            paintCell(*painter, cell, matrix, row, column);
-        QColor grid = colours.line;
-        if (colours.kind == Colours::Kind::HighContrast)
-            grid.setAlphaF(0.35F);
-        painter->fillRect(QRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1), grid);
-        painter->fillRect(QRect(option.rect.right(), option.rect.top(), 1, option.rect.height()), grid);
+        const QRect cell = option.rect.adjusted(0, 0, 0, -1);
+        if (row != column)
+            paintBelief(*painter, cell, matrix, row, column);
+        painter->fillRect(QRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1), colours.line);
         if (option.state & QStyle::State_MouseOver)
             frame(*painter, cell, colours.control, 1);
-        if (option.state & QStyle::State_Selected)
-            frame(*painter, cell, (option.state & QStyle::State_Active) ? colours.accent : colours.control, 2);
+        if (option.state & QStyle::State_HasFocus)
+            frame(*painter, cell, colours.accent, 2);
     }
 
     bool helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
@@ -79,21 +68,23 @@ private:
         painter.drawRect(QRectF(cell).adjusted(half, half, -half, -half));
     }
 
-    void paintCell(QPainter &painter, const QRect &cell, const BeliefMatrix &matrix, int row, int column) const
+    void paintBelief(QPainter &painter, const QRect &cell, const BeliefMatrix &matrix, int row, int column) const
     {
         const Colours &colours = m_theme.colours();
-        const bool isStranger = matrix.member(column).isStranger();
-        const auto markOf = [&](BeliefSource source) {
-            return BeliefMark{matrix.belief(row, column, source), matrix.isStale(row, source), isStranger};
-        };
-        const bool isDifferent = matrix.isDifferent(row, column);
-        if (isDifferent && m_model.view() == BeliefView::Both && std::min(cell.width(), cell.height()) >= SplitFrom) {
-            paintBeliefs(painter, cell, markOf(BeliefSource::Api), markOf(BeliefSource::Gossip), colours);
-            return;
-        }
-        paintBelief(painter, cell, markOf(matrix.shownSource(row, column, m_model.view())), colours);
-        if (isDifferent)
-            paintDifference(painter, cell, colours);
+        const BeliefSource source = matrix.shownSource(row, column);
+        const Tone tone = toneOfBelief(matrix.belief(row, column, source), matrix.member(column).isStranger());
+        const int side = std::min(m_theme.unit(1.75), std::min(cell.width(), cell.height()) - 2);
+        QRectF box(0, 0, side, side);
+        box.moveCenter(QRectF(cell).center());
+        const bool isStale = matrix.isStale(row, source);
+        // In a dense matrix, thousands of ticks would drown the few other marks.
+        if (tone == Tone::Ok && cell.width() < m_theme.unit(3))
+            painter.fillRect(QRect(cell.center() - QPoint(side / 6, side / 6), QSize(side / 3, side / 3)),
+                             isStale ? colours.control : colours.okShape);
+        else if (isStale && tone != Tone::Neutral)
+            paintShape(painter, box, shapeOf(tone), colours.control, colours.card);
+        else
+            paintMark(painter, box, tone, colours);
     }
 
     const BeliefModel &m_model;
@@ -102,7 +93,18 @@ private:
 
 } // namespace
 
-/// Names with the mark of their state. With many columns, their names are rotated.
+Tone toneOfBelief(Belief belief, bool isStranger)
+{
+    if (isUndecided(belief))
+        return Tone::Unknown;
+    if (isStranger)
+        return isMemberBelief(belief) ? Tone::Warning : Tone::Neutral;
+    if (isMemberBelief(belief))
+        return belief == Belief::Seen ? Tone::Ok : Tone::Warning;
+    return belief == Belief::Left ? Tone::Accent : Tone::Critical;
+}
+
+/// The names of the members. With many columns, they are rotated.
 class BeliefHeader final : public QHeaderView
 {
 public:
@@ -149,15 +151,17 @@ protected:
         const auto *view = qobject_cast<const QTableView *>(parent());
         const QModelIndex current = view ? view->currentIndex() : QModelIndex();
         const bool isRow = orientation() == Qt::Vertical;
-        const bool isCurrent = current.isValid() && (isRow ? current.row() : current.column()) == section;
+        const bool isCurrent =
+            current.isValid() && view->hasFocus() && (isRow ? current.row() : current.column()) == section;
         painter->save();
-        painter->fillRect(rect, isCurrent ? colours.accentSoft : section == m_hovered ? colours.raised : colours.card);
+        painter->fillRect(rect, colours.card);
+        painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), colours.line);
         const BeliefMatrix::Member &member = matrix.member(section);
         QFont font = m_theme.font(Theme::Text::Caption, isCurrent || section == m_hovered);
         font.setItalic(member.isStranger());
         painter->setFont(font);
-        painter->setPen(colours.text);
-        isRow ? paintRow(*painter, rect, section, member) : paintColumn(*painter, rect, member);
+        painter->setPen(isRow || isCurrent ? colours.text : colours.secondary);
+        isRow ? paintRow(*painter, rect, section) : paintColumn(*painter, rect, member);
         painter->restore();
     }
 
@@ -185,23 +189,10 @@ protected:
     }
 
 private:
-    void paintMark(QPainter &painter, const QRectF &box, const BeliefMatrix::Member &member) const
-    {
-        const Colours &colours = m_theme.colours();
-        if (member.isStranger())
-            paintShape(painter, box, rollcall::Shape::Diamond, colours.warning, colours.card);
-        else if (m_model.matrix().isGrey)
-            paintShape(painter, box, shapeOf(member.state), colours.unknown, colours.card);
-        else
-            rollcall::paintMark(painter, box, toneOf(member.state), colours);
-    }
-
-    void paintRow(QPainter &painter, const QRect &rect, int section, const BeliefMatrix::Member &member) const
+    void paintRow(QPainter &painter, const QRect &rect, int section) const
     {
         const int unit = m_theme.unit();
-        const int side = std::min(painter.fontMetrics().ascent(), rect.height() - 2);
-        paintMark(painter, QRectF(rect.left() + unit / 2.0, rect.center().y() - side / 2.0 + 0.5, side, side), member);
-        QRect text = rect.adjusted(unit + side, 0, -unit / 2, 0);
+        QRect text = rect.adjusted(unit, 0, -unit / 2, 0);
         const QString age = m_model.staleAge(section);
         if (!m_model.isRowKnown(section))
             painter.setPen(m_theme.colours().secondary);
@@ -211,7 +202,7 @@ private:
             text.setRight(text.right() - painter.fontMetrics().horizontalAdvance(age) - unit / 2);
         }
         painter.drawText(text, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
-                         painter.fontMetrics().elidedText(member.name, Qt::ElideMiddle, text.width()));
+                         painter.fontMetrics().elidedText(m_model.rowTitle(section), Qt::ElideMiddle, text.width()));
     }
 
     void paintColumn(QPainter &painter, const QRect &rect, const BeliefMatrix::Member &member) const
@@ -223,9 +214,7 @@ private:
             painter.setFont(font);
         }
         const QFontMetrics metrics = painter.fontMetrics();
-        const int side = std::min(metrics.ascent(), rect.width() - 2);
-        paintMark(painter, QRectF(rect.center().x() - side / 2.0, rect.bottom() - gap - side, side, side), member);
-        const QRect above = rect.adjusted(0, gap, 0, -2 * gap - side);
+        const QRect above = rect.adjusted(0, gap, 0, -2 * gap);
         if (!m_isTurned) {
             painter.drawText(above, Qt::AlignHCenter | Qt::AlignBottom | Qt::TextSingleLine,
                              metrics.elidedText(member.name, Qt::ElideMiddle, above.width() - 2));
@@ -265,9 +254,8 @@ BeliefGeometry BeliefGeometry::make(const Needs &needs, const QSize &room)
     const int widest = needs.unit * 12;
     geometry.cellWidth = std::clamp((room.width() - geometry.rowHeader) / columns, narrowest, widest);
     geometry.isTurned = needs.longestName + needs.unit > geometry.cellWidth;
-    const int mark = needs.line + needs.unit;
     const int name = geometry.isTurned ? std::min(needs.longestName, needs.unit * 14) : needs.line;
-    geometry.columnHeader = name + mark + needs.unit / 2;
+    geometry.columnHeader = name + needs.unit * 3 / 2;
     // At most as high as wide, but high enough for a line of text.
     const int flattest = std::max(narrowest, needs.line);
     const int highest = std::max(flattest, std::min(geometry.cellWidth, needs.unit * 4));
@@ -301,7 +289,6 @@ BeliefMatrixView::BeliefMatrixView(BeliefModel &model, const Theme &theme, QWidg
     connect(m_rows, &QHeaderView::sectionClicked, this, &BeliefMatrixView::open);
     connect(m_columns, &QHeaderView::sectionClicked, this, &BeliefMatrixView::open);
     connect(this, &QTableView::entered, this, &BeliefMatrixView::showCell);
-    connect(&model, &QAbstractItemModel::dataChanged, this, [this] { showCell(currentIndex()); });
 }
 
 /// The area beside the cells has the card's background.
@@ -323,15 +310,14 @@ BeliefGeometry::Needs BeliefMatrixView::needs() const
     needs.line = metrics.height();
     needs.unit = m_theme.unit();
     for (int i = 0; i < needs.columns; ++i) {
-        const int width = metrics.horizontalAdvance(matrix.member(i).name);
-        needs.longestName = std::max(needs.longestName, width);
+        needs.longestName = std::max(needs.longestName, metrics.horizontalAdvance(matrix.member(i).name));
         if (i >= needs.rows)
             continue;
         const QString age = m_model.staleAge(i);
         const int beside = age.isEmpty() ? 0 : metrics.horizontalAdvance(age) + m_theme.unit();
-        needs.longestRow = std::max(needs.longestRow, width + beside);
+        needs.longestRow = std::max(needs.longestRow, metrics.horizontalAdvance(m_model.rowTitle(i)) + beside);
     }
-    needs.longestRow += metrics.ascent() + m_theme.unit(2);
+    needs.longestRow += m_theme.unit(2);
     return needs;
 }
 
@@ -405,17 +391,18 @@ void BeliefMatrixView::focusOutEvent(QFocusEvent *event)
 {
     QTableView::focusOutEvent(event);
     viewport()->update();
+    showCell({});
 }
 
 void BeliefMatrixView::leaveEvent(QEvent *event)
 {
     QTableView::leaveEvent(event);
-    showCell(currentIndex());
+    showCell(hasFocus() ? currentIndex() : QModelIndex());
 }
 
 void BeliefMatrixView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
-    // QTableView would pull a screen reader to the other matrix, which follows this one.
+    // QTableView would pull a screen reader here, wherever the focus is.
     QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
     speech::pointToCurrent(*this);
     showCell(current);

@@ -41,6 +41,9 @@ struct BeliefGeometry
     }
 };
 
+/// The mark of a cell. Of a stranger, "not seen" is the expected state.
+Tone toneOfBelief(Belief belief, bool isStranger = false);
+
 /// Shows who sees whom, with a mark in each cell. Arrow keys move between cells. Enter opens the row's node, and
 /// Shift+Enter the column's, as does a click on their names.
 class BeliefMatrixView final : public QTableView
@@ -56,7 +59,7 @@ public:
     void fit(const QSize &room);
     const BeliefGeometry &geometryOfCells() const { return m_geometry; }
     QSize sizeHint() const override { return m_hint; }
-    QSize minimumSizeHint() const override { return m_hint.boundedTo({120, 96}); }
+    QSize minimumSizeHint() const override { return {std::min(120, m_hint.width()), m_hint.height()}; }
 
 Q_SIGNALS:
     void nodeWanted(rollcall::TargetId target);

@@ -2,115 +2,106 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/gossip/BeliefPanel.h"
 
-#include "ui/gossip/BeliefLegend.h"
+#include "diagnosis/Diagnosis.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/models/CopyText.h"
+#include "ui/models/MembersModel.h"
 #include "ui/models/Words.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Label.h"
-#include "ui/widgets/StateLines.h"
+#include "ui/panels/CardLinesView.h"
+#include "ui/parts/ButtonRole.h"
 #include "ui/widgets/WrappedLabel.h"
 
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-BeliefPanel::BeliefPanel(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
+namespace {
+
+/// The index of the worst problem that shows in the member lists of these nodes; -1 if there is none.
+int problemInLists(const ClusterState &state, const BeliefBlock &block)
 {
-    m_layout = new QBoxLayout(QBoxLayout::LeftToRight, this);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(theme.gap());
-    m_left = new Card(theme, {}, this);
-    QVBoxLayout *left = m_left->body();
-    m_title = new Label(theme, Label::Role::Title);
-    m_title->setWordWrap(false);
-    left->addWidget(m_title);
+    const auto isOfLists = [&block](const Finding &each) {
+        return (familyOf(each.code) == Family::Membership || familyOf(each.code) == Family::Gossip ||
+                each.code == Code::NodeUnreachable) &&
+               (each.targets.empty() || std::ranges::count(block.nodes, each.targets.front()) > 0);
+    };
+    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    const auto found = std::ranges::find_if(diagnosis->problems, [&isOfLists](const Problem &problem) {
+        return std::ranges::any_of(problem.roots, isOfLists) || std::ranges::any_of(problem.effects, isOfLists);
+    });
+    return found == diagnosis->problems.end() ? -1 : int(found - diagnosis->problems.begin());
+}
 
-    m_caption = new Label(theme, Label::Role::Strong);
-    m_caption->setWordWrap(false);
-    m_caption->setMinimumWidth(1);
-    m_model = new BeliefModel(BeliefView::Both, this);
-    m_view = new BeliefMatrixView(*m_model, theme, m_left);
+} // namespace
+
+BeliefPanel::BeliefPanel(const Theme &theme, QWidget *parent)
+    : Card(theme, tr("Who sees whom"), parent),
+      m_theme(theme),
+      m_model(new BeliefModel(this)),
+      m_view(new BeliefMatrixView(*m_model, theme, this)),
+      m_sentences(new CardLinesView(theme, u"sentences"_s, this)),
+      m_edit(newButton(tr("&Edit the cluster…"), u"editForGossip"_s, ButtonRole::Link, this)),
+      m_cell(new WrappedLabel(3, this))
+{
     m_view->setObjectName(u"beliefs"_s);
-    left->addWidget(m_caption);
-    left->addWidget(m_view, 0, Qt::AlignLeft);
-    m_cell = new WrappedLabel(2, m_left);
-    m_cell->setObjectName(u"cell"_s);
-    left->addWidget(m_cell);
-    m_legend = new BeliefLegend(theme, m_left);
-    left->addWidget(m_legend);
-    left->addStretch(1);
-
-    m_sentences = new StateLines(theme, this);
-    m_sentences->setAccessibleName(tr("Findings from the lists"));
-    m_edit = new QPushButton(tr("&Edit the cluster…"), this);
-    m_edit->setObjectName(u"editForGossip"_s);
+    m_view->setAccessibleName(tr("Who sees whom"));
     m_edit->setToolTip(tr("The cluster file holds the token, the gossip port and the gossip key"));
-    m_edit->setAutoDefault(true);
-    m_sentences->addBelow(m_edit);
-    m_layout->addWidget(m_left, 1);
-    m_right = new Card(theme, {}, this);
-    m_right->setFlush();
-    m_right->body()->addSpacing(theme.unit(0.75));
-    m_right->body()->addWidget(m_sentences);
-    m_layout->addWidget(m_right);
+    m_cell->setObjectName(u"cell"_s);
+    m_cell->setForegroundRole(QPalette::PlaceholderText);
+    body()->addWidget(m_view, 0, Qt::AlignLeft);
+    body()->addWidget(m_sentences);
+    body()->addWidget(m_edit, 0, Qt::AlignLeft);
+    body()->addStretch(1);
+    body()->addWidget(m_cell);
 
     connect(m_edit, &QPushButton::clicked, this, &BeliefPanel::editWanted);
-    connect(m_view, &BeliefMatrixView::nodeWanted, this, &BeliefPanel::nodeWanted);
-    connect(m_view, &BeliefMatrixView::copyWanted, this, &BeliefPanel::copyWanted);
+    connect(m_sentences, &CardLinesView::wanted, this, &BeliefPanel::wanted);
     connect(m_view, &BeliefMatrixView::cellShown, this, &BeliefPanel::showCell);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &BeliefPanel::showCell);
     connect(&theme, &Theme::changed, this, &BeliefPanel::refit);
 }
 
 void BeliefPanel::showCell(const QModelIndex &index)
 {
     m_shown = index;
-    m_cell->setSentence(index.isValid() ? matrix().cellText(index.row(), index.column(), view(), m_now) : QString());
+    m_cell->setSentence(index.isValid() ? matrix().cellText(index.row(), index.column(), m_now) : QString());
 }
 
-QString BeliefPanel::caption(BeliefView view) const
+void BeliefPanel::setBlock(const ClusterState &state, const BeliefBlock &block, bool canEdit, TimePoint now)
 {
-    switch (view) {
-    case BeliefView::Api:
-        return tr("API: the row lists the column");
-    case BeliefView::Gossip:
-        return tr("Gossip: what the row reports about the column");
-    case BeliefView::Both:
-        return tr("API and gossip: the row sees the column");
-    }
-    return {};
-}
-
-void BeliefPanel::setBlock(const ClusterState &state, const BeliefBlock &block, const QString &title, bool withNote,
-                           bool canEdit, TimePoint now)
-{
-    m_now = now;
-    const auto matrix = std::make_shared<const BeliefMatrix>(BeliefMatrix::make(state, block));
-    m_model->setMatrix(matrix, now);
-    m_title->setText(title);
-    m_title->setVisible(!title.isEmpty());
+    m_model->setMatrix(std::make_shared<const BeliefMatrix>(BeliefMatrix::make(state, block)), now);
     m_lines = words::wording().beliefs(state, block);
-    bool isMendable = false;
-    for (const TargetId node : block.nodes) {
-        for (const BeliefSource source : {BeliefSource::Api, BeliefSource::Gossip})
-            isMendable = isMendable || isClosedByFile(beliefGap(state.target(node), source));
+    std::ranges::move(words::wording().beliefGaps(state, block.nodes), std::back_inserter(m_lines));
+    CardLines lines;
+    QStringList spoken;
+    for (const BeliefLine &line : m_lines) {
+        lines.push_back(
+            {CardLine::Kind::Check, line.text, {}, {}, matrix().isGrey ? Tone::Unknown : toneOf(line.state)});
+        spoken << line.text;
     }
-    for (BeliefLine &line : words::wording().beliefGaps(state, block.nodes))
-        m_lines.push_back(std::move(line));
-    m_sentences->setLines(m_lines, withNote ? words::wording().beliefNote() : QString(), matrix->isGrey);
-    m_edit->setVisible(isMendable && canEdit);
+    m_view->setVisible(matrix().columnCount() > 1);
+    m_view->setAccessibleDescription(spoken.join(u' '));
+    const bool isWhole = !m_lines.empty() && m_lines.front().state == State::Ok;
+    if (const int problem = problemInLists(state, block); problem >= 0)
+        lines.insert(isWhole || lines.empty() ? lines.end() : lines.begin() + 1,
+                     {.kind = CardLine::Kind::Remedy,
+                      .text = tr("What to do"),
+                      .link = {.page = u"board"_s, .problem = problem}});
+    else if (isWhole && block.nodes.size() > 1)
+        lines.push_back({CardLine::Kind::Note, words::wording().beliefNote()});
+    m_sentences->setLines(lines);
+    // A large matrix would push the sentences out of sight.
+    if (const int place = block.nodes.size() > MembersModel::FewNodes ? 2 : 0; body()->indexOf(m_view) != place) {
+        body()->removeWidget(m_view);
+        body()->insertWidget(place, m_view, 0, Qt::AlignLeft);
+    }
+    m_edit->setVisible(canEdit && std::ranges::any_of(block.nodes, [&state](TargetId node) {
+                           return isClosedByFile(beliefGap(state.target(node), BeliefSource::Api)) ||
+                                  isClosedByFile(beliefGap(state.target(node), BeliefSource::Gossip));
+                       }));
     refit();
-    showCell(m_shown);
-}
-
-void BeliefPanel::setView(BeliefView view)
-{
-    m_wanted = view;
-    refit();
+    setNow(now);
 }
 
 void BeliefPanel::setNow(TimePoint now)
@@ -120,73 +111,36 @@ void BeliefPanel::setNow(TimePoint now)
     showCell(m_shown);
 }
 
+int BeliefPanel::neededWidth() const
+{
+    return BeliefGeometry::narrowestWidth(m_view->needs()) + 2 * m_theme.padding() +
+           style()->pixelMetric(QStyle::PM_ScrollBarExtent, nullptr, this);
+}
+
+void BeliefPanel::setMostHeight(int height)
+{
+    if (std::exchange(m_mostHeight, height) != height)
+        refit();
+}
+
 void BeliefPanel::resizeEvent(QResizeEvent *event)
 {
-    QWidget::resizeEvent(event);
+    Card::resizeEvent(event);
     refit();
 }
 
 void BeliefPanel::refit()
 {
-    if (matrix().rowCount() == 0)
-        return;
-    const BeliefGeometry::Needs needs = m_view->needs();
-    // The sentences make room for a large matrix, down to a minimum width.
-    const int bar = style()->pixelMetric(QStyle::PM_ScrollBarExtent, nullptr, this);
-    const int padding = 2 * m_theme.padding();
-    const int left = width() - padding - m_layout->spacing() - BeliefGeometry::narrowestWidth(needs) - bar;
-    const int aside = std::clamp(std::min(width() * 3 / 10, left), m_theme.unit(32), m_theme.unit(48));
-    const bool needsWholeWidth = left >= 0 && left < aside;
-    const bool isBeside = width() - aside >= m_theme.unit(50) && !needsWholeWidth;
-    m_layout->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_layout->setStretchFactor(m_left, isBeside ? 1 : 3);
-    m_layout->setStretchFactor(m_right, isBeside ? 0 : 1);
-    m_right->setMaximumWidth(isBeside ? aside : QWIDGETSIZE_MAX);
-    m_right->setMinimumWidth(isBeside ? aside : m_theme.unit(20));
-
-    const BeliefView shown = view();
-    m_legend->setSources(shown != BeliefView::Api, shown == BeliefView::Both);
-    const int spacing = m_theme.unit(1);
-    const int across = (isBeside ? width() - aside - m_layout->spacing() : width()) - padding;
-    const int title = m_title->isVisibleTo(this) ? m_title->sizeHint().height() + spacing : 0;
-    const int below = 2 * m_cell->fontMetrics().lineSpacing() + m_legend->heightForWidth(across) + 2 * spacing;
-    const int caption = m_caption->sizeHint().height() + spacing;
-    const int down = (isBeside ? height() : height() * 3 / 4) - padding - title - below - caption;
-    m_model->setView(shown);
-    m_caption->setText(this->caption(shown));
-    m_view->setAccessibleName(m_caption->text());
-    m_view->fit({across, down});
-}
-
-int BeliefPanel::wantedHeight() const
-{
-    const int rows = std::min(m_view->needs().rows, 24);
-    return m_theme.unit(28) + rows * m_theme.unit(3);
-}
-
-QString BeliefPanel::toText() const
-{
-    const auto part = [this](BeliefView which) -> QString { return caption(which) + u'\n' + matrix().toText(which); };
-    QString text = m_title->text().isEmpty() ? QString() : QString(m_title->text() + u'\n');
-    for (const BeliefLine &line : m_lines)
-        text += line.text + u'\n';
-    if (view() != BeliefView::Both)
-        return text + u'\n' + part(view());
-    return text + u'\n' + part(BeliefView::Api) + u'\n' + part(BeliefView::Gossip);
+    if (matrix().rowCount() > 0)
+        m_view->fit({width() - 2 * m_theme.padding(), m_mostHeight});
 }
 
 QString BeliefPanel::toMarkdown() const
 {
-    const auto part = [this](BeliefView which) -> QString {
-        return u"\n**" % caption(which) % u"**\n\n" % matrix().toMarkdown(which);
-    };
-    QString text =
-        m_title->text().isEmpty() ? QString() : QString(u"### " % copy_text::escaped(m_title->text()) % u"\n\n");
+    QString text;
     for (const BeliefLine &line : m_lines)
         text += u"- " % copy_text::escaped(line.text) % u'\n';
-    if (view() != BeliefView::Both)
-        return text + part(view());
-    return text + part(BeliefView::Api) + part(BeliefView::Gossip);
+    return text + u'\n' + matrix().toMarkdown();
 }
 
 } // namespace rollcall

@@ -6,6 +6,7 @@
 #include "health/state/SiteShape.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/gossip/BeliefPanel.h"
+#include "ui/gossip/MembershipCard.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
@@ -13,9 +14,8 @@
 #include "ui/parts/EmptyState.h"
 #include "ui/parts/Label.h"
 #include "ui/parts/ScrollArea.h"
-#include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/NoticeBar.h"
-#include "ui/widgets/WrapLayout.h"
+#include "ui/widgets/TextTableView.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -27,29 +27,38 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr std::array SwitchedViews{BeliefView::Both, BeliefView::Api, BeliefView::Gossip};
-
-} // namespace
-
-GossipPage::GossipPage(const PageContext &context, QWidget *parent) : Page(context, parent)
+GossipPage::GossipPage(const PageContext &context, const Timeline &timeline, QWidget *parent)
+    : Page(context, parent), m_timeline(timeline)
 {
     QVBoxLayout *body = makeBody();
-    body->addWidget(makeTools());
-
     auto *stage = new QWidget(this);
     m_stack = new QStackedLayout(stage);
     m_empty = new EmptyGossip(m_theme, stage);
-    auto *scroll = new ScrollArea(stage);
-    m_content = scroll->widget();
-    m_blocks = scroll->body();
-    m_blocks->setSpacing(m_theme.gap());
+    m_scroll = new ScrollArea(stage);
+    m_scroll->viewport()->installEventFilter(this);
     m_stack->addWidget(m_empty);
-    m_stack->addWidget(scroll);
+    m_stack->addWidget(m_scroll);
     body->addWidget(stage, 1);
-    body->addWidget(m_summary);
+    makeMembers();
+    m_cards = new QBoxLayout(QBoxLayout::LeftToRight);
+    m_blocks = new QVBoxLayout;
+    m_membership = new MembershipCard(timeline, m_theme, m_scroll->widget());
+    m_scroll->body()->setSpacing(m_theme.gap());
+    m_scroll->body()->addLayout(m_cards, 1);
+    m_cards->addLayout(m_blocks);
+    m_cards->addWidget(m_membership);
 
+    const auto refreshIfShown = [this] {
+        if (isVisible() && m_cluster.isOpen())
+            refresh();
+    };
+    connect(m_membership, &MembershipCard::historyRead, this, refreshIfShown);
+    connect(&m_theme, &Theme::changed, this, refreshIfShown);
+    // A new state change is in the outline only some time after its snapshot.
+    connect(&timeline, &Timeline::readOn, this, [this, refreshIfShown] {
+        if (m_membership->isOutdated())
+            refreshIfShown();
+    });
     connect(m_empty, &EmptyGossip::wanted, this, [this](EmptyGossip::Action action) {
         switch (action) {
         case EmptyGossip::Action::Open:
@@ -72,39 +81,24 @@ GossipPage::GossipPage(const PageContext &context, QWidget *parent) : Page(conte
     });
 }
 
-QWidget *GossipPage::makeTools()
+void GossipPage::makeMembers()
 {
-    m_tools = new QWidget(this);
-    auto *line = new WrapLayout(m_tools);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(m_theme.unit());
-    auto *title = new Label(m_theme, Label::Role::Title, tr("Who sees whom"));
-    title->setObjectName(u"gossipHeading"_s);
-    m_source = new SegmentedSwitch(m_theme, tr("Lists to show"));
-    m_source->setObjectName(u"gossipSource"_s);
-    m_source->addSegment(tr("Both"))->setToolTip(tr("Show both the API's and the gossip layer's lists"));
-    m_source->addSegment(tr("API"))->setToolTip(tr("Show the nodes listed by each node's API"));
-    m_source->addSegment(tr("Gossip"))
-        ->setToolTip(tr("Show the members known to each node's gossip layer, with their state"));
-    m_summary = new Label(m_theme, Label::Role::Caption);
-    m_summary->setObjectName(u"gossipSummary"_s);
-    line->addWidget(title);
-    line->addWidget(m_source);
-    line->addStretch();
-    m_probe = newButton(tr("Chec&k Now"), u"gossipProbe"_s, ButtonRole::Primary);
-    m_copyText = makeButton(tr("&Copy as text"), u"gossipCopyText"_s, tr("Copy sentences and matrices (Ctrl+C)"));
-    m_copyMarkdown =
-        makeButton(tr("Copy as &Markdown"), u"gossipCopyMarkdown"_s, tr("Copy sentences and matrices for a ticket"));
-    line->addWidget(m_copyText);
-    line->addWidget(m_copyMarkdown);
-    line->addWidget(m_probe);
-    connect(m_probe, &QPushButton::clicked, this, &GossipPage::probeWanted);
-    connect(m_copyText, &QPushButton::clicked, this, [this] { copy(plainText(), tr("Copied the matrix as text.")); });
-    connect(m_copyMarkdown, &QPushButton::clicked, this,
-            [this] { copy(markdownText(), tr("Copied the matrix as Markdown.")); });
-    connect(m_source, &SegmentedSwitch::activated, this,
-            [this](int index) { setView(SwitchedViews.at(std::size_t(index))); });
-    return m_tools;
+    m_members = new Card(m_theme, tr("Members"));
+    m_members->setFlush();
+    QPushButton *copy = makeButton(tr("&Copy"), u"gossipCopy"_s, tr("Copy the members and who sees whom as Markdown"));
+    m_members->addHeadWidget(copy);
+    m_table = new TextTableView(m_model, m_theme, MembersModel::OthersSay, {30, 30, 0, 16, 16, 36}, m_members);
+    m_table->setObjectName(u"members"_s);
+    m_table->setAccessibleName(tr("Members"));
+    m_table->setTinted(true);
+    m_table->setSpread(true);
+    m_table->setExpendable({MembersModel::Configuration, MembersModel::Address, MembersModel::Version});
+    m_members->body()->addWidget(m_table);
+    m_scroll->body()->addWidget(m_members);
+    connect(copy, &QPushButton::clicked, this, &GossipPage::copy);
+    connect(m_table, &QAbstractItemView::activated, this, [this](const QModelIndex &index) {
+        Q_EMIT wanted({.page = u"node"_s, .search = m_model.row(index.row()).key});
+    });
 }
 
 bool GossipPage::appliesTo(const ClusterState &state) const
@@ -115,7 +109,7 @@ bool GossipPage::appliesTo(const ClusterState &state) const
 void GossipPage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster))
-        m_announced.clear();
+        m_membership->forget();
 }
 
 void GossipPage::entered()
@@ -124,6 +118,8 @@ void GossipPage::entered()
     refresh();
     if (m_panels.empty())
         m_empty->setFocus();
+    else if (m_panels.front()->matrixView().isHidden())
+        m_table->setFocus();
     else
         m_panels.front()->matrixView().setFocus();
 }
@@ -134,47 +130,36 @@ void GossipPage::tick()
         panel->setNow(m_clusters.now());
 }
 
-void GossipPage::setView(BeliefView view)
-{
-    m_view = view;
-    m_source->setCurrentIndex(static_cast<int>(std::ranges::find(SwitchedViews, view) - SwitchedViews.begin()));
-    for (BeliefPanel *panel : m_panels)
-        panel->setView(view);
-}
-
 void GossipPage::refresh()
 {
-    const bool isOpen = m_cluster.isOpen();
     const ClusterStatePtr state = m_cluster.state();
-    const std::vector<BeliefBlock> blocks = isOpen ? beliefBlocks(*state) : std::vector<BeliefBlock>{};
-    const bool hasMatrix = !blocks.empty();
-    const QString whyNot = isOpen ? m_clusters.whyNotAsked(m_cluster) : QString();
-    m_probe->setEnabled(whyNot.isEmpty());
-    m_probe->setToolTip(whyNot.isEmpty() ? tr("Read every node's lists now (F5)") : whyNot);
-    m_stack->setCurrentIndex(hasMatrix ? 1 : 0);
+    const std::vector<BeliefBlock> blocks = state ? beliefBlocks(*state) : std::vector<BeliefBlock>{};
+    m_stack->setCurrentIndex(blocks.empty() ? 0 : 1);
     QStringList notices;
-    if (isOpen && !m_clusters.notice(m_cluster).isEmpty())
+    if (state && !m_clusters.notice(m_cluster).isEmpty())
         notices << m_clusters.notice(m_cluster);
-    if (isOpen && state->isOffline)
+    if (state && state->isOffline)
         notices << verdictOf(*state, words::wording());
     m_notices->setNotices(notices);
-    if (!isOpen) {
+    if (!state) {
         qDeleteAll(std::exchange(m_panels, {}));
-        m_tools->hide();
-        m_summary->hide();
         m_empty->show(tr("No cluster is open"),
                       tr("This page shows which nodes of a cluster see each other, and names those that are cut off."),
                       {}, EmptyGossip::Action::Open);
         return;
     }
-    showTools(*state, blocks);
     showMatrices(*state, blocks);
-    if (hasMatrix)
-        return;
+    if (blocks.empty())
+        return showEmpty(*state);
+    showMembers(*state, blocks);
+    arrange();
+}
 
-    const std::vector<TargetId> nodes = listingNodes(*state);
+void GossipPage::showEmpty(const ClusterState &state)
+{
+    const std::vector<TargetId> nodes = listingNodes(state);
     const QString what = tr("This page shows which nodes see each other, and names those that are cut off.");
-    if (const auto *timeline = qobject_cast<const Timeline *>(&m_clusters); timeline && timeline->isPending()) {
+    if (m_timeline.isPending()) {
         m_empty->show(tr("Reading this moment…"), what, {}, EmptyGossip::Action::Back);
         return;
     }
@@ -186,46 +171,54 @@ void GossipPage::refresh()
         return;
     }
     const bool isMendable = std::any_of(nodes.begin(), nodes.end(), [&](TargetId node) {
-        return isClosedByFile(beliefGap(state->target(node), BeliefSource::Api)) ||
-               isClosedByFile(beliefGap(state->target(node), BeliefSource::Gossip));
+        return isClosedByFile(beliefGap(state.target(node), BeliefSource::Api)) ||
+               isClosedByFile(beliefGap(state.target(node), BeliefSource::Gossip));
     });
     // Lists that have not been requested yet may still arrive.
     const bool isAsked = std::none_of(nodes.begin(), nodes.end(), [&](TargetId node) {
-        return beliefGap(state->target(node), BeliefSource::Api) == BeliefGap::NotAsked;
+        return beliefGap(state.target(node), BeliefSource::Api) == BeliefGap::NotAsked;
     });
     const bool canEdit = isMendable && isAsked && !m_clusters.path(m_cluster).isEmpty();
-    m_empty->show(tr("No list is known"), what, words::wording().beliefGaps(*state, nodes),
-                  canEdit            ? EmptyGossip::Action::Edit
-                  : whyNot.isEmpty() ? EmptyGossip::Action::Probe
-                                     : EmptyGossip::Action::Back);
+    m_empty->show(tr("No list is known"), what, words::wording().beliefGaps(state, nodes),
+                  canEdit                                       ? EmptyGossip::Action::Edit
+                  : m_clusters.whyNotAsked(m_cluster).isEmpty() ? EmptyGossip::Action::Probe
+                                                                : EmptyGossip::Action::Back);
 }
 
-void GossipPage::showTools(const ClusterState &state, const std::vector<BeliefBlock> &blocks)
+void GossipPage::showMembers(const ClusterState &state, const std::vector<BeliefBlock> &blocks)
 {
-    const bool hasBoth = std::any_of(blocks.begin(), blocks.end(),
-                                     [](const BeliefBlock &block) { return block.hasApi && block.hasGossip; });
-    m_source->setVisible(hasBoth);
+    std::vector<TargetId> nodes;
+    for (const BeliefBlock &block : blocks)
+        nodes.insert(nodes.end(), block.nodes.begin(), block.nodes.end());
+    m_membership->refresh(state, nodes);
+    m_model.setMembers(state, nodes, m_membership->changes());
+    m_members->setCaption(!std::ranges::any_of(blocks, &BeliefBlock::hasGossip) ? tr("by API")
+                          : std::ranges::any_of(blocks, &BeliefBlock::hasApi)   ? tr("by API and gossip")
+                                                                                : tr("by gossip"));
+    m_table->setFixedHeight(m_table->heightForRows(nodes.size() > MembersModel::FewNodes ? 4 : MembersModel::FewNodes));
+}
 
-    QStringList parts;
-    int nodes = 0;
-    int api = 0;
-    int gossip = 0;
-    for (const BeliefBlock &block : blocks) {
-        nodes += static_cast<int>(block.nodes.size());
-        for (const TargetId node : block.nodes) {
-            api += beliefGap(state.target(node), BeliefSource::Api) == BeliefGap::None ? 1 : 0;
-            gossip += beliefGap(state.target(node), BeliefSource::Gossip) == BeliefGap::None ? 1 : 0;
-        }
+/// The matrices get the width that they need, and the history moves below them if too little is left.
+void GossipPage::arrange()
+{
+    const QSize room = m_scroll->maximumViewportSize();
+    int needed = std::max(m_theme.unit(40), room.width() * 3 / 8);
+    for (BeliefPanel *panel : m_panels) {
+        needed = std::max(needed, panel->neededWidth());
+        panel->setMostHeight(std::max(m_theme.unit(30), room.height() - m_theme.unit(8)));
     }
-    if (!blocks.empty()) {
-        parts << tr("%n node(s)", nullptr, nodes) << tr("lists known: %1 by API, %2 by gossip").arg(api).arg(gossip);
-        if (const int others = static_cast<int>(state.file->nodes.size()) - nodes; others > 0)
-            parts << tr("%n node(s) of products without lists", nullptr, others);
-    }
-    if (state.isPaused)
-        parts << tr("paused");
-    m_summary->setTextOrHide(parts.join(u" · "));
-    m_tools->setVisible(!blocks.empty());
+    const int left = room.width() - needed - m_theme.unit(3);
+    const bool isBeside = left >= m_theme.unit(36);
+    m_cards->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_cards->setStretch(0, isBeside ? needed : 0);
+    m_cards->setStretch(1, isBeside ? left : 1);
+}
+
+bool GossipPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize && m_cards)
+        arrange();
+    return Page::eventFilter(watched, event);
 }
 
 void GossipPage::showMatrices(const ClusterState &state, const std::vector<BeliefBlock> &blocks)
@@ -235,11 +228,18 @@ void GossipPage::showMatrices(const ClusterState &state, const std::vector<Belie
         m_panels.pop_back();
     }
     while (m_panels.size() < blocks.size()) {
-        auto *panel = new BeliefPanel(m_theme, m_content);
-        panel->setView(m_view);
-        connect(panel, &BeliefPanel::nodeWanted, this,
+        auto *panel = new BeliefPanel(m_theme, m_scroll->widget());
+        BeliefMatrixView *view = &panel->matrixView();
+        connect(view, &BeliefMatrixView::nodeWanted, this,
                 [this](TargetId target) { Q_EMIT nodeWanted(m_cluster, target); });
-        connect(panel, &BeliefPanel::copyWanted, m_copyText, &QPushButton::click);
+        connect(view, &BeliefMatrixView::copyWanted, this, &GossipPage::copy);
+        connect(view->selectionModel(), &QItemSelectionModel::currentChanged, this,
+                [this, view](const QModelIndex &current, const QModelIndex &previous) {
+                    const QPoint at = view->viewport()->mapTo(m_scroll->widget(), view->visualRect(current).center());
+                    if (previous.isValid())
+                        m_scroll->ensureVisible(at.x(), at.y());
+                });
+        connect(panel, &BeliefPanel::wanted, this, &Page::wanted);
         connect(panel, &BeliefPanel::editWanted, this, [this] { Q_EMIT editWanted(m_cluster); });
         m_blocks->addWidget(panel, 1);
         panel->show();
@@ -249,9 +249,8 @@ void GossipPage::showMatrices(const ClusterState &state, const std::vector<Belie
     QString sentence;
     const bool canEdit = !m_clusters.path(m_cluster).isEmpty();
     for (std::size_t i = 0; i < blocks.size(); ++i) {
-        const QString title = blocks.size() > 1 ? words::product(blocks[i].product) : QString();
-        m_panels[i]->setBlock(state, blocks[i], title, i + 1 == blocks.size(), canEdit, m_clusters.now());
-        m_panels[i]->setMinimumHeight(blocks.size() > 1 ? m_panels[i]->wantedHeight() : 0);
+        m_panels[i]->setCaption(blocks.size() > 1 ? words::product(blocks[i].product) : QString());
+        m_panels[i]->setBlock(state, blocks[i], canEdit, m_clusters.now());
         if (m_panels[i]->lines().empty())
             continue;
         const BeliefLine &first = m_panels[i]->lines().front();
@@ -272,35 +271,18 @@ void GossipPage::announce(const QString &sentence)
     m_announced = sentence;
 }
 
-QString GossipPage::heading() const
+void GossipPage::copy()
 {
-    return m_cluster.isOpen()
-               ? tr("Who sees whom – %1").arg(Wording::plain(m_clusters.state(m_cluster)->file->name, 60))
-               : tr("Who sees whom");
-}
-
-void GossipPage::copy(const QString &text, const QString &what)
-{
-    QApplication::clipboard()->setText(text);
-    Q_EMIT announced(what);
-}
-
-QString GossipPage::plainText() const
-{
-    QString text = heading() + u'\n';
-    for (const BeliefPanel *panel : m_panels)
-        text += u'\n' + panel->toText();
-    return text;
-}
-
-QString GossipPage::markdownText() const
-{
-    QString text = u"## " % copy_text::escaped(heading()) % u'\n';
-    if (m_cluster.isOpen())
-        text += u"\n" % m_clusters.state(m_cluster)->utc.toString(Qt::ISODate) % u'\n';
+    const ClusterStatePtr state = m_cluster.state();
+    if (!state)
+        return;
+    const QString heading = tr("Who sees whom – %1").arg(Wording::plain(state->file->name, 60));
+    QString text = u"## " % copy_text::escaped(heading) % u"\n\n" % state->utc.toString(Qt::ISODate) % u"\n\n" %
+                   m_model.toMarkdown();
     for (const BeliefPanel *panel : m_panels)
         text += u'\n' + panel->toMarkdown();
-    return text;
+    QApplication::clipboard()->setText(text);
+    Q_EMIT announced(tr("Copied as Markdown."));
 }
 
 EmptyGossip::EmptyGossip(const Theme &theme, QWidget *parent)

@@ -4,9 +4,10 @@
 
 #include "health/wording/Wording.h"
 #include "ui/Page.h"
-#include "ui/models/BeliefMatrix.h"
+#include "ui/models/MembersModel.h"
 #include "ui/parts/Card.h"
 
+class QBoxLayout;
 class QPushButton;
 class QStackedLayout;
 class QVBoxLayout;
@@ -16,16 +17,19 @@ namespace rollcall {
 class BeliefPanel;
 class EmptyGossip;
 class EmptyState;
-class Label;
-class SegmentedSwitch;
+class MembershipCard;
+class ScrollArea;
+class TextTableView;
+class Timeline;
 
-/// The belief matrix of one cluster: who sees whom, according to the nodes' API and their gossip.
+/// The members of one cluster according to their API and their gossip, who sees whom, and how that has changed.
 class GossipPage final : public Page
 {
     Q_OBJECT
 
 public:
-    explicit GossipPage(const PageContext &context, QWidget *parent = nullptr);
+    /// `timeline` is the context's `clusters`.
+    GossipPage(const PageContext &context, const Timeline &timeline, QWidget *parent = nullptr);
 
     bool appliesTo(const ClusterState &state) const override;
     QString id() const override { return QStringLiteral("gossip"); }
@@ -35,35 +39,33 @@ public:
     void entered() override;
     void tick() override;
 
-    /// Selects the lists to show. If there is only one source, that one remains visible.
-    void setView(BeliefView view);
-    BeliefView view() const { return m_view; }
-    QString plainText() const;
-    QString markdownText() const;
     const std::vector<BeliefPanel *> &panels() const { return m_panels; }
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
-    QWidget *makeTools();
+    void makeMembers();
     void refresh();
+    void showEmpty(const ClusterState &state);
+    void showMembers(const ClusterState &state, const std::vector<BeliefBlock> &blocks);
     void showMatrices(const ClusterState &state, const std::vector<BeliefBlock> &blocks);
-    void showTools(const ClusterState &state, const std::vector<BeliefBlock> &blocks);
-    QString heading() const;
-    void copy(const QString &text, const QString &what);
+    void arrange();
+    void copy();
     void announce(const QString &sentence);
 
-    BeliefView m_view = BeliefView::Both;
+    const Timeline &m_timeline;
     QString m_announced;
+    MembersModel m_model;
     std::vector<BeliefPanel *> m_panels;
 
-    QPushButton *m_copyText = nullptr;
-    QPushButton *m_copyMarkdown = nullptr;
-    QPushButton *m_probe = nullptr;
-    QWidget *m_tools = nullptr;
-    SegmentedSwitch *m_source = nullptr;
-    Label *m_summary = nullptr;
     QStackedLayout *m_stack = nullptr;
-    QWidget *m_content = nullptr;
+    ScrollArea *m_scroll = nullptr;
+    Card *m_members = nullptr;
+    TextTableView *m_table = nullptr;
+    QBoxLayout *m_cards = nullptr;
     QVBoxLayout *m_blocks = nullptr;
+    MembershipCard *m_membership = nullptr;
     EmptyGossip *m_empty = nullptr;
 };
 

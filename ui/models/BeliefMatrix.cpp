@@ -24,11 +24,6 @@ std::size_t at(BeliefSource source)
     return source == BeliefSource::Api ? 0 : 1;
 }
 
-bool shows(BeliefView view, BeliefSource source)
-{
-    return view == BeliefView::Both || (view == BeliefView::Api) == (source == BeliefSource::Api);
-}
-
 /// The priority of a belief: if two sources disagree, the higher one is shown.
 int weight(Belief belief)
 {
@@ -84,21 +79,19 @@ Belief beliefOf(const BeliefRow &row, const Identity &stranger)
 BeliefMatrix BeliefMatrix::make(const ClusterState &state, const BeliefBlock &block)
 {
     BeliefMatrix matrix;
-    matrix.clusterName = Wording::plain(state.file->name, 60);
-    matrix.product = words::product(block.product);
     matrix.hasApi = block.hasApi;
     matrix.hasGossip = block.hasGossip;
     matrix.isGrey = state.isOffline || state.isPaused;
     for (const TargetId node : block.nodes) {
         const TargetState &target = state.target(node);
         matrix.members.push_back(
-            {node, Wording::plain(target.settings.name, 64), QString(), target.state, words::stateWord(target.state)});
+            {node, Wording::plain(target.settings.name, 64), QString(), words::stateWord(target.state)});
     }
     const std::vector<Identity> strangers = strangersIn(state, block);
     for (const Identity &stranger : strangers) {
         const QString &name = stranger.first.isEmpty() ? stranger.second : stranger.first;
         matrix.members.push_back(
-            {TargetId{}, Wording::plain(name, 64), Wording::plain(stranger.second, 64), State::Unknown, QString()});
+            {TargetId{}, Wording::plain(name, 64), Wording::plain(stranger.second, 64), QString()});
     }
     for (const TargetId node : block.nodes) {
         Row shown;
@@ -128,10 +121,9 @@ Belief BeliefMatrix::belief(int row, int column, BeliefSource source) const
     return rows[static_cast<std::size_t>(row)].cells[static_cast<std::size_t>(column)][at(source)];
 }
 
-bool BeliefMatrix::isKnown(int row, BeliefView view) const
+bool BeliefMatrix::isKnown(int row) const
 {
-    return std::any_of(Sources.begin(), Sources.end(),
-                       [&](BeliefSource source) { return shows(view, source) && list(row, source).isKnown; });
+    return std::any_of(Sources.begin(), Sources.end(), [&](BeliefSource source) { return list(row, source).isKnown; });
 }
 
 bool BeliefMatrix::isStale(int row, BeliefSource source) const
@@ -151,10 +143,8 @@ bool BeliefMatrix::isDifferent(int row, int column) const
     return !isUndecided(api) && !isUndecided(gossip) && isMemberBelief(api) != isMemberBelief(gossip);
 }
 
-BeliefSource BeliefMatrix::shownSource(int row, int column, BeliefView view) const
+BeliefSource BeliefMatrix::shownSource(int row, int column) const
 {
-    if (view != BeliefView::Both)
-        return view == BeliefView::Api ? BeliefSource::Api : BeliefSource::Gossip;
     const List &api = list(row, BeliefSource::Api);
     const List &gossip = list(row, BeliefSource::Gossip);
     if (api.isCurrent != gossip.isCurrent)
@@ -164,21 +154,14 @@ BeliefSource BeliefMatrix::shownSource(int row, int column, BeliefView view) con
     return second > first ? BeliefSource::Gossip : BeliefSource::Api;
 }
 
-BeliefView BeliefMatrix::possible(BeliefView wanted) const
-{
-    if (!hasGossip)
-        return BeliefView::Api;
-    return hasApi ? wanted : BeliefView::Gossip;
-}
-
-QString BeliefMatrix::cellText(int row, int column, BeliefView view, TimePoint now) const
+QString BeliefMatrix::cellText(int row, int column, TimePoint now) const
 {
     const QString &from = member(row).name;
     if (row == column)
         return Texts::tr("%1 itself").arg(from);
     QStringList parts;
     for (const BeliefSource source : Sources) {
-        if (!shows(view, source) || (source == BeliefSource::Api ? !hasApi : !hasGossip))
+        if (source == BeliefSource::Api ? !hasApi : !hasGossip)
             continue;
         const QString clause = words::wording().belief(from, member(column).name, belief(row, column, source));
         const List &shown = list(row, source);
@@ -194,16 +177,16 @@ QString BeliefMatrix::cellText(int row, int column, BeliefView view, TimePoint n
             part = Texts::tr("%1 and not heard since").arg(part);
         parts << part;
     }
-    if (isDifferent(row, column) && view == BeliefView::Both)
+    if (isDifferent(row, column))
         parts << Texts::tr("the two differ");
     return parts.join(QStringLiteral("; "));
 }
 
-QString BeliefMatrix::staleAge(int row, BeliefView view, TimePoint now) const
+QString BeliefMatrix::staleAge(int row, TimePoint now) const
 {
     std::optional<TimePoint> newest;
     for (const BeliefSource source : Sources) {
-        if (!shows(view, source) || !list(row, source).isKnown)
+        if (!list(row, source).isKnown)
             continue;
         if (!isStale(row, source))
             return {};
@@ -212,13 +195,13 @@ QString BeliefMatrix::staleAge(int row, BeliefView view, TimePoint now) const
     return newest ? words::age(std::chrono::duration_cast<Milliseconds>(now - *newest)) : QString();
 }
 
-QString BeliefMatrix::rowText(int row, BeliefView view, TimePoint now) const
+QString BeliefMatrix::rowText(int row, TimePoint now) const
 {
     QString text = member(row).name + QStringLiteral(" – ") + member(row).stateWord;
-    const QString age = staleAge(row, view, now);
+    const QString age = staleAge(row, now);
     if (!age.isEmpty())
         return text + u'\n' + Texts::tr("Its list is %1 old. It could not be read since then.").arg(age);
-    return isKnown(row, view) ? text : QString(text + u'\n' + Texts::tr("Its list is not known."));
+    return isKnown(row) ? text : QString(text + u'\n' + Texts::tr("Its list is not known."));
 }
 
 QString BeliefMatrix::columnText(int column) const
@@ -231,33 +214,18 @@ QString BeliefMatrix::columnText(int column) const
     return who + QStringLiteral(" – ") + Texts::tr("not in the cluster file");
 }
 
-QString BeliefMatrix::cellWord(int row, int column, BeliefView view) const
+QString BeliefMatrix::cellWord(int row, int column) const
 {
     if (row == column)
         return Texts::tr("itself");
     const auto word = [&](BeliefSource source) { return words::wording().beliefWord(belief(row, column, source)); };
-    if (view == BeliefView::Both && isDifferent(row, column))
+    if (isDifferent(row, column))
         return Texts::tr("API: %1, gossip: %2").arg(word(BeliefSource::Api), word(BeliefSource::Gossip));
-    const BeliefSource source = shownSource(row, column, view);
+    const BeliefSource source = shownSource(row, column);
     return isStale(row, source) ? Texts::tr("%1 (old)").arg(word(source)) : word(source);
 }
 
-QString BeliefMatrix::toText(BeliefView view) const
-{
-    QStringList head{Texts::tr("row sees column")};
-    for (const Member &each : members)
-        head << each.name;
-    QString text = head.join(u'\t') + u'\n';
-    for (int row = 0; row < rowCount(); ++row) {
-        QStringList cells{member(row).name};
-        for (int column = 0; column < columnCount(); ++column)
-            cells << cellWord(row, column, view);
-        text += cells.join(u'\t') + u'\n';
-    }
-    return text;
-}
-
-QString BeliefMatrix::toMarkdown(BeliefView view) const
+QString BeliefMatrix::toMarkdown() const
 {
     QString text = QStringLiteral("| ") + Texts::tr("row sees column");
     QString rule = QStringLiteral("|---");
@@ -269,7 +237,7 @@ QString BeliefMatrix::toMarkdown(BeliefView view) const
     for (int row = 0; row < rowCount(); ++row) {
         text += QStringLiteral("| ") + copy_text::escaped(member(row).name);
         for (int column = 0; column < columnCount(); ++column)
-            text += QStringLiteral(" | ") + cellWord(row, column, view);
+            text += QStringLiteral(" | ") + cellWord(row, column);
         text += QStringLiteral(" |\n");
     }
     return text;

@@ -10,9 +10,6 @@
 
 namespace rollcall {
 
-/// Which member lists a matrix shows.
-enum class BeliefView { Api, Gossip, Both };
-
 /// Who sees whom in one block. Rows are nodes; columns are the same nodes, followed by members that are not in the
 /// cluster file ("strangers").
 struct BeliefMatrix
@@ -22,10 +19,9 @@ struct BeliefMatrix
 
     struct Member
     {
-        TargetId target; ///< invalid for a stranger
-        QString name;    ///< safe to display
-        QString address; ///< of a stranger; safe to display
-        State state = State::Unknown;
+        TargetId target;   ///< invalid for a stranger
+        QString name;      ///< safe to display
+        QString address;   ///< of a stranger; safe to display
         QString stateWord; ///< empty for a stranger
         bool isStranger() const { return !target.isValid(); }
         bool operator==(const Member &) const = default;
@@ -45,8 +41,6 @@ struct BeliefMatrix
         bool operator==(const Row &) const = default;
     };
 
-    QString clusterName; ///< safe to display
-    QString product;     ///< display name
     bool hasApi = false;
     bool hasGossip = false;
     bool isGrey = false; ///< offline or paused, so nothing is being updated
@@ -60,34 +54,30 @@ struct BeliefMatrix
     const Member &member(int index) const { return members[static_cast<std::size_t>(index)]; }
     const List &list(int row, BeliefSource source) const;
     Belief belief(int row, int column, BeliefSource source) const;
-    /// Whether any list shown in this row has ever been read.
-    bool isKnown(int row, BeliefView view) const;
+    /// Whether any list of this row has ever been read.
+    bool isKnown(int row) const;
     /// Whether it is shown in grey, because the list is old or nothing is being updated.
     bool isStale(int row, BeliefSource source) const;
     /// Whether API and gossip of this node disagree about the other member.
     bool isDifferent(int row, int column) const;
-    /// The source to show if a cell has room for only one mark. If one source says nothing, the other; if they
+    /// The source of a cell's mark. If one source says nothing, the other; if they
     /// disagree, the one with the worse news.
-    BeliefSource shownSource(int row, int column, BeliefView view) const;
-    /// The closest available view: a single source if the other has no data.
-    BeliefView possible(BeliefView wanted) const;
+    BeliefSource shownSource(int row, int column) const;
 
     /// A sentence such as `app1 holds app3 dead, by gossip, 4 s ago`.
-    QString cellText(int row, int column, BeliefView view, TimePoint now) const;
+    QString cellText(int row, int column, TimePoint now) const;
     /// Name and state, and the age of the row's list if it is old.
-    QString rowText(int row, BeliefView view, TimePoint now) const;
+    QString rowText(int row, TimePoint now) const;
     QString columnText(int column) const;
     /// The age of the row's list, such as `2 min`, if it is old; otherwise empty.
-    QString staleAge(int row, BeliefView view, TimePoint now) const;
+    QString staleAge(int row, TimePoint now) const;
 
-    /// Tab-separated, with row and column names.
-    QString toText(BeliefView view) const;
-    QString toMarkdown(BeliefView view) const;
+    QString toMarkdown() const;
 
     bool operator==(const BeliefMatrix &) const = default;
 
 private:
-    QString cellWord(int row, int column, BeliefView view) const;
+    QString cellWord(int row, int column) const;
 };
 
 } // namespace rollcall

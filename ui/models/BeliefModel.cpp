@@ -21,7 +21,7 @@ bool hasSameMembers(const BeliefMatrix &a, const BeliefMatrix &b)
 
 } // namespace
 
-BeliefModel::BeliefModel(BeliefView view, QObject *parent) : QAbstractTableModel(parent), m_view(view) {}
+BeliefModel::BeliefModel(QObject *parent) : QAbstractTableModel(parent) {}
 
 int BeliefModel::rowCount(const QModelIndex &parent) const
 {
@@ -41,12 +41,12 @@ QVariant BeliefModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole: {
         if (index.row() == index.column())
             return {};
-        const BeliefSource source = m_matrix->shownSource(index.row(), index.column(), m_view);
+        const BeliefSource source = m_matrix->shownSource(index.row(), index.column());
         return words::wording().beliefWord(m_matrix->belief(index.row(), index.column(), source));
     }
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole:
-        return m_matrix->cellText(index.row(), index.column(), m_view, m_now);
+        return m_matrix->cellText(index.row(), index.column(), m_now);
     default: // Qt may add roles.
         return {};
     }
@@ -62,7 +62,7 @@ QVariant BeliefModel::headerData(int section, Qt::Orientation orientation, int r
         return m_matrix->member(section).name;
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole:
-        return isRow ? m_matrix->rowText(section, m_view, m_now) : m_matrix->columnText(section);
+        return isRow ? m_matrix->rowText(section, m_now) : m_matrix->columnText(section);
     default: // Qt may add roles.
         return {};
     }
@@ -82,14 +82,6 @@ void BeliefModel::setMatrix(BeliefMatrixPtr matrix, TimePoint now)
         return;
     }
     m_matrix = std::move(matrix);
-    emitAllChanged();
-}
-
-void BeliefModel::setView(BeliefView view)
-{
-    if (view == m_view)
-        return;
-    m_view = view;
     emitAllChanged();
 }
 
@@ -115,7 +107,7 @@ void BeliefModel::emitAllChanged()
 
 QString BeliefModel::staleAge(int row) const
 {
-    return m_matrix->staleAge(row, m_view, m_now);
+    return m_matrix->staleAge(row, m_now);
 }
 
 } // namespace rollcall

@@ -18,7 +18,7 @@ class BeliefModel final : public QAbstractTableModel
     Q_OBJECT
 
 public:
-    explicit BeliefModel(BeliefView view, QObject *parent = nullptr);
+    explicit BeliefModel(QObject *parent = nullptr);
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -28,22 +28,21 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     void setMatrix(BeliefMatrixPtr matrix, TimePoint now);
-    void setView(BeliefView view);
     /// Updates the ages in the headers.
     void setNow(TimePoint now);
 
     const BeliefMatrix &matrix() const { return *m_matrix; }
-    BeliefView view() const { return m_view; }
+    /// `app1 sees`.
+    QString rowTitle(int row) const { return tr("%1 sees").arg(m_matrix->member(row).name); }
     /// The age of the row's list if it is old; otherwise empty.
     QString staleAge(int row) const;
     /// Whether there is a list for this row.
-    bool isRowKnown(int row) const { return m_matrix->isKnown(row, m_view); }
+    bool isRowKnown(int row) const { return m_matrix->isKnown(row); }
 
 private:
     void emitAllChanged();
 
     BeliefMatrixPtr m_matrix = std::make_shared<const BeliefMatrix>();
-    BeliefView m_view;
     TimePoint m_now;
 };
 

@@ -90,7 +90,7 @@ int TextTable::rowOf(const QString &key) const
 
 bool TextTable::hasSeverities() const
 {
-    return std::any_of(m_rows.begin(), m_rows.end(), [](const Row &at) { return at.severity >= 0; });
+    return std::any_of(m_rows.begin(), m_rows.end(), [](const Row &at) { return at.severity >= 0 || at.isOk; });
 }
 
 QString TextTable::toText() const

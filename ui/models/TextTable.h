@@ -28,6 +28,7 @@ public:
         QString toolTip;
         int severity = -1;
         bool isDim = false;
+        bool isOk = false; ///< without a severity: marked as good
         bool operator==(const Row &) const = default;
     };
 

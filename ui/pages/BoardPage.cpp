@@ -113,6 +113,8 @@ void BoardPage::reveal(const Link &link)
 {
     if (!link.search.isNull())
         m_filter->setText(link.search);
+    if (link.problem >= 0)
+        m_area->showProblem(link.problem);
 }
 
 void BoardPage::tick()

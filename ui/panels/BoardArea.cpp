@@ -53,10 +53,7 @@ BoardArea::BoardArea(const PageContext &context, BoardModel &model, Page &page)
     }
     connect(m_parts, &PartStrip::selectionChanged, this, &BoardArea::refresh);
     connect(m_part, &PartCard::closed, this, &BoardArea::closePart);
-    connect(m_part, &PartCard::problemWanted, this, [this](int index) {
-        closePart();
-        m_problem->choose(index);
-    });
+    connect(m_part, &PartCard::problemWanted, this, &BoardArea::showProblem);
     connect(m_problem, &ProblemCard::chosen, this, &BoardArea::refresh);
     connect(m_view, &BoardView::contentHeightChanged, this, &BoardArea::refresh, Qt::QueuedConnection);
     connect(m_view, &BoardView::captionsChanged, this, [this] { m_tools->setTitle(m_view->captions().title); });
@@ -79,6 +76,12 @@ void BoardArea::setToolsWanted(bool areWanted)
 {
     if (std::exchange(m_areToolsWanted, areWanted) != areWanted)
         refresh();
+}
+
+void BoardArea::showProblem(int index)
+{
+    closePart();
+    m_problem->choose(index);
 }
 
 bool BoardArea::closePart()

@@ -35,6 +35,7 @@ public:
     void refresh();
     /// Returns whether the card of a part was open.
     bool closePart();
+    void showProblem(int index);
     QSize minimumSizeHint() const override;
 
 protected:

@@ -150,7 +150,7 @@ QAccessibleInterface *interfaceFor(const QString &, QObject *object)
     if (dynamic_cast<BarStripView *>(widget))
         return new QAccessibleWidget(widget, QAccessible::Graphic);
     for (const char *picture : {"rollcall::StateMark", "rollcall::PastFrame", "rollcall::GuideMarkView",
-                                "rollcall::IncidentStrip", "rollcall::BeliefLegend", "rollcall::LogHistogram"}) {
+                                "rollcall::IncidentStrip", "rollcall::LogHistogram"}) {
         if (widget->inherits(picture))
             return new QAccessibleWidget(widget, QAccessible::Graphic);
     }

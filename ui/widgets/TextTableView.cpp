@@ -23,8 +23,8 @@ namespace {
 class CellDelegate final : public QStyledItemDelegate
 {
 public:
-    CellDelegate(const TextTable &model, const Theme &theme, QObject *parent)
-        : QStyledItemDelegate(parent), m_model(model), m_theme(theme)
+    CellDelegate(const TextTable &model, const Theme &theme, TextTableView *view)
+        : QStyledItemDelegate(view), m_model(model), m_theme(theme), m_view(*view)
     {}
 
     QString displayText(const QVariant &value, const QLocale &) const override { return value.toString(); }
@@ -33,16 +33,16 @@ public:
     {
         const Colours &colours = m_theme.colours();
         const int unit = m_theme.unit();
-        paintCell(*painter, option, colours);
+        const TextTable::Row &row = m_model.row(index.row());
+        const Tone tone = row.severity < 0 ? Tone::Ok : toneOf(static_cast<Severity>(row.severity));
+        paintCell(*painter, option, colours,
+                  m_view.isTinted() && tone >= Tone::Warning ? colours.tint(tone) : QColor());
         QRect rect = option.rect.adjusted(cellMargin(m_theme), 0, -cellMargin(m_theme), 0);
-        const QVariant severity = index.data(TextTable::SeverityRole);
         const int shape = option.fontMetrics.height() - 2;
         if (index.column() == 0) {
-            if (severity.isValid()) {
-                const auto value = static_cast<Severity>(severity.toInt());
-                paintMark(*painter, QRectF(rect.left(), rect.center().y() - shape / 2.0 + 0.5, shape, shape),
-                          toneOf(value), colours);
-            }
+            if (row.severity >= 0 || row.isOk)
+                paintMark(*painter, QRectF(rect.left(), rect.center().y() - shape / 2.0 + 0.5, shape, shape), tone,
+                          colours);
             // Reserves the space in every row, so that the texts are aligned.
             if (m_model.hasSeverities())
                 rect.setLeft(rect.left() + shape + unit);
@@ -59,6 +59,7 @@ public:
 private:
     const TextTable &m_model;
     const Theme &m_theme;
+    const TextTableView &m_view;
 };
 
 } // namespace
@@ -167,10 +168,14 @@ void TextTableView::makeRoom()
         }
         left -= others[i];
     }
+    int unneeded = spare;
+    for (const auto &[column, share] : columns)
+        unneeded -= m_needed[column] - share;
+    const int extra = m_isSpread ? std::max(unneeded, 0) / static_cast<int>(columns.size() + 1) : 0;
     m_isSetting = true;
     for (const auto &[column, share] : columns) {
         const int more = std::clamp(m_needed[column] - share, 0, std::max(spare, 0));
-        horizontalHeader()->resizeSection(column, std::min(most, share + more));
+        horizontalHeader()->resizeSection(column, std::min(most, share + more) + extra);
         spare -= more;
     }
     m_isSetting = false;

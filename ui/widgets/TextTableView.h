@@ -26,6 +26,11 @@ public:
     void setLeastPart(double part);
     /// These columns are hidden, in this order, before any other is cut.
     void setExpendable(const QList<int> &columns);
+    /// Rows with a warning or worse get its tint.
+    void setTinted(bool isTinted) { m_isTinted = isTinted; }
+    bool isTinted() const { return m_isTinted; }
+    /// All columns share the width that none needs.
+    void setSpread(bool isSpread) { m_isSpread = isSpread; }
     /// Copies the selected rows, or all if none are selected.
     void copy();
     /// The height for all rows, at most `most`.
@@ -50,6 +55,8 @@ private:
     QList<int> m_expendable;
     double m_leastPart = 1.0 / 3;
     QList<int> m_needed; ///< in pixels, indexed by column
+    bool m_isTinted = false;
+    bool m_isSpread = false;
     bool m_isSetting = false;
     bool m_isOwn = false; ///< the user has resized columns
     bool m_isMeasuring = false;

@@ -82,7 +82,7 @@ ClusterStatePtr compose(const ClusterState &change, const ClusterState &present,
         auto target = std::make_shared<TargetState>(*each);
         if (isSameFile)
             target->settings = present.target(target->id).settings;
-        target->held.reset(); // only a mark for the verdict, not a list
+        target->held = target->listed = std::nullopt; // only marks, not lists
         for (; line != samples.lines.end() && line->key.target == target->settings.seriesName(); ++line)
             addFigures(*target, *line, *state);
         for (const Finding &finding : state->findings) {

@@ -46,9 +46,9 @@ protected:
             all << line.text;
         return all;
     }
-    QString cell(ClusterFixture &fixture, int row, int column, BeliefView view = BeliefView::Both)
+    QString cell(ClusterFixture &fixture, int row, int column)
     {
-        return matrix(fixture)->cellText(row, column, view, clock.now());
+        return matrix(fixture)->cellText(row, column, clock.now());
     }
 };
 
@@ -146,8 +146,8 @@ TEST_F(BeliefModelTest, ApiAndGossipThatDifferAreNamed)
     EXPECT_FALSE(matrix(fixture)->isDifferent(0, 1));
     EXPECT_EQ(cell(fixture, 0, 2),
               u"app1 sees app3, by its API, 4 s ago; app1 reports app3 as dead, by gossip, 6 s ago; the two differ"_s);
-    EXPECT_EQ(matrix(fixture)->shownSource(0, 2, BeliefView::Both), BeliefSource::Gossip);
-    EXPECT_EQ(matrix(fixture)->shownSource(2, 0, BeliefView::Both), BeliefSource::Api);
+    EXPECT_EQ(matrix(fixture)->shownSource(0, 2), BeliefSource::Gossip);
+    EXPECT_EQ(matrix(fixture)->shownSource(2, 0), BeliefSource::Api);
 }
 
 TEST_F(BeliefModelTest, OldListsCountForNothingAndShowTheirAge)
@@ -157,11 +157,13 @@ TEST_F(BeliefModelTest, OldListsCountForNothingAndShowTheirAge)
               QStringList{u"ok: app1 and app2 see each other and all the others; what those see is not known."_s});
     EXPECT_EQ(gaps(fixture), QStringList({u"app3 does not answer: its list is unknown, or as it was last."_s,
                                           u"The gossip port of app3 does not answer."_s}));
-    EXPECT_EQ(cell(fixture, 2, 1, BeliefView::Gossip), u"app3 sees app2, by gossip, 2 min ago and not heard since"_s);
-    EXPECT_EQ(matrix(fixture)->staleAge(2, BeliefView::Both, clock.now()), u"2 min"_s);
-    EXPECT_EQ(matrix(fixture)->staleAge(1, BeliefView::Both, clock.now()), QString());
+    EXPECT_EQ(
+        cell(fixture, 2, 1),
+        u"app3 sees app2, by its API, 2 min ago and not heard since; app3 sees app2, by gossip, 2 min ago and not heard since"_s);
+    EXPECT_EQ(matrix(fixture)->staleAge(2, clock.now()), u"2 min"_s);
+    EXPECT_EQ(matrix(fixture)->staleAge(1, clock.now()), QString());
     EXPECT_TRUE(matrix(fixture)->isStale(2, BeliefSource::Api));
-    EXPECT_TRUE(matrix(fixture)->toText(BeliefView::Api).contains(u"app3\tnot seen (old)\tseen (old)\titself"_s));
+    EXPECT_TRUE(matrix(fixture)->toMarkdown().contains(u"| app3 | not seen (old) | seen (old) | itself |"_s));
     fixture.paused();
     EXPECT_TRUE(matrix(fixture)->isStale(0, BeliefSource::Api));
 }
@@ -169,8 +171,9 @@ TEST_F(BeliefModelTest, OldListsCountForNothingAndShowTheirAge)
 TEST_F(BeliefModelTest, UnknownRowsSayWhy)
 {
     ClusterFixture fixture = cluster(3).unknownLists(1);
-    EXPECT_EQ(cell(fixture, 1, 0, BeliefView::Api), u"whether app2 sees app1 is not known by its API"_s);
-    EXPECT_EQ(matrix(fixture)->rowText(1, BeliefView::Both, clock.now()), u"app2 – Ok\nIts list is not known."_s);
+    EXPECT_EQ(cell(fixture, 1, 0),
+              u"whether app2 sees app1 is not known by its API; whether app2 sees app1 is not known by gossip"_s);
+    EXPECT_EQ(matrix(fixture)->rowText(1, clock.now()), u"app2 – Ok\nIts list is not known."_s);
     EXPECT_EQ(matrix(fixture)->belief(1, 0, BeliefSource::Gossip), Belief::Unknown);
 
     ClusterFixture noToken = ClusterFixture(u"production"_s, 4, clock).withoutToken();
@@ -206,7 +209,6 @@ TEST_F(BeliefModelTest, ProductsHaveBlocksOfTheirOwn)
     ASSERT_EQ(blocks.size(), 2U);
     EXPECT_EQ(blocks[0].nodes, std::vector<TargetId>({{0}, {2}}));
     EXPECT_EQ(blocks[1].nodes, std::vector<TargetId>({{1}, {3}}));
-    EXPECT_EQ(matrix(fixture, 1)->product, u"Generic"_s);
     EXPECT_EQ(matrix(fixture, 1)->member(1).name, u"app4"_s);
 }
 
@@ -245,7 +247,7 @@ TEST_F(BeliefModelTest, SentencesStayFewHoweverManyNodes)
 
 TEST_F(BeliefModelTest, CellsChangeInPlaceAndOtherMembersAnew)
 {
-    BeliefModel model(BeliefView::Both);
+    BeliefModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     ClusterFixture fixture = cluster(3);
     model.setMatrix(matrix(fixture), clock.now());
@@ -262,9 +264,8 @@ TEST_F(BeliefModelTest, CellsChangeInPlaceAndOtherMembersAnew)
     EXPECT_EQ(changes.count(), 1);
     EXPECT_EQ(resets.count(), 0);
     EXPECT_EQ(kept.data().toString(), u"dead"_s);
-    model.setView(BeliefView::Api);
-    EXPECT_EQ(kept.data().toString(), u"not seen"_s);
-    EXPECT_EQ(kept.data(Qt::ToolTipRole).toString(), u"app1 does not see app3, by its API, 4 s ago"_s);
+    EXPECT_EQ(kept.data(Qt::ToolTipRole).toString(),
+              u"app1 does not see app3, by its API, 4 s ago; app1 reports app3 as dead, by gossip, 6 s ago"_s);
     EXPECT_EQ(model.headerData(2, Qt::Horizontal, Qt::DisplayRole).toString(), u"app3"_s);
     EXPECT_EQ(model.headerData(2, Qt::Horizontal, Qt::ToolTipRole).toString(), u"app3 – Ok"_s);
     EXPECT_FALSE(model.headerData(9, Qt::Horizontal, Qt::DisplayRole).isValid());
@@ -276,7 +277,7 @@ TEST_F(BeliefModelTest, CellsChangeInPlaceAndOtherMembersAnew)
 
 TEST_F(BeliefModelTest, AgesGoOnByThemselves)
 {
-    BeliefModel model(BeliefView::Gossip);
+    BeliefModel model;
     ClusterFixture fixture = cluster(2).staleLists(1, std::chrono::seconds(20));
     model.setMatrix(matrix(fixture), clock.now());
     EXPECT_EQ(model.staleAge(1), u"20 s"_s);
@@ -284,18 +285,17 @@ TEST_F(BeliefModelTest, AgesGoOnByThemselves)
     model.setNow(clock.now() + std::chrono::seconds(10));
     EXPECT_EQ(headers.count(), 1);
     EXPECT_EQ(model.staleAge(1), u"30 s"_s);
-    EXPECT_EQ(model.index(0, 1).data(Qt::AccessibleTextRole).toString(), u"app1 sees app2, by gossip, 16 s ago"_s);
+    EXPECT_EQ(model.index(0, 1).data(Qt::AccessibleTextRole).toString(),
+              u"app1 sees app2, by its API, 14 s ago; app1 sees app2, by gossip, 16 s ago"_s);
 }
 
-TEST_F(BeliefModelTest, CopiesAsTextAndMarkdownWithoutMarkup)
+TEST_F(BeliefModelTest, CopiesAsMarkdownWithoutMarkup)
 {
     ClusterFixture fixture = cluster(2).believe(0, 1, Belief::Dead, BeliefSource::Gossip);
     fixture.file.nodes[1].name = fixture.target(1).settings.name = u"a|p*2"_s;
-    EXPECT_EQ(matrix(fixture)->toText(BeliefView::Both),
-              u"row sees column\tapp1\ta|p*2\napp1\titself\tAPI: seen, gossip: dead\na|p*2\tseen\titself\n"_s);
-    EXPECT_EQ(matrix(fixture)->toMarkdown(BeliefView::Gossip),
-              u"| row sees column | app1 | a\\|p\\*2 |\n|---|---|---|\n| app1 | itself | dead |\n| a\\|p\\*2 | seen | "
-              "itself |\n"_s);
+    EXPECT_EQ(matrix(fixture)->toMarkdown(), u"| row sees column | app1 | a\\|p\\*2 |\n|---|---|---|\n| app1 | itself "
+                                             u"| API: seen, gossip: dead |\n| a\\|p\\*2 | seen | "
+                                             "itself |\n"_s);
 }
 
 } // namespace

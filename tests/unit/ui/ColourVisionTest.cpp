@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/ScriptedBundle.h"
 #include "support/WholeWindow.h"
-#include "ui/gossip/BeliefMark.h"
+#include "ui/gossip/BeliefMatrixView.h"
 #include "ui/theme/StateShape.h"
 #include "unit/ui/WindowFixture.h"
 
@@ -245,9 +245,9 @@ TEST_P(ColourVisionTest, StatesBeliefsAndLinesAreToldApart)
         const auto state = static_cast<State>(i);
         paintShape(painter, box, shapeOf(state), c.state(state), c.card);
     });
-    // These are strokes, of which the thinnest covers 16 pixels.
-    expectMarksDiffer(6, 12, [&c](QPainter &painter, const QRect &box, int i) {
-        paintBelief(painter, box, {static_cast<Belief>(i)}, c);
+    expectMarksDiffer(5, 25, [&c](QPainter &painter, const QRect &box, int i) {
+        constexpr std::array Beliefs{Belief::Unknown, Belief::Seen, Belief::Suspected, Belief::Dead, Belief::Left};
+        paintMark(painter, box, toneOfBelief(Beliefs.at(std::size_t(i))), c);
     });
     for (const Vision &vision : Visions) {
         for (int a = 0; a < Colours::LineColours; ++a) {

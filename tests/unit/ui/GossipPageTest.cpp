@@ -2,18 +2,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 
+#include "history/ClusterHistory.h"
+#include "history/recording/FlightRecorder.h"
+#include "support/WaitFor.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/gossip/BeliefPanel.h"
 #include "ui/gossip/GossipPage.h"
+#include "ui/panels/ProblemCard.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Announcer.h"
+#include "ui/widgets/Speech.h"
+#include "ui/widgets/TextTableView.h"
 
 #include <QAccessible>
 #include <QClipboard>
 #include <QHeaderView>
 #include <QHelpEvent>
+#include <QJsonArray>
 #include <QLabel>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QToolTip>
 
 using namespace rollcall;
@@ -49,7 +57,7 @@ TEST_F(GossipPageTest, OpensByKeyMenuAndPaletteAndGoesBack)
     open();
     EXPECT_EQ(window().currentPage(), &page());
     EXPECT_EQ(QApplication::focusWidget(), &matrix());
-    EXPECT_EQ(child<QLabel>("gossipHeading").text(), u"Who sees whom"_s);
+    EXPECT_EQ(panel().accessibleName(), u"Who sees whom"_s);
     press(Qt::Key_Escape);
     EXPECT_EQ(window().currentPage(), &board());
     EXPECT_NE(window().findChild<QAction *>(u"gossip"_s), nullptr);
@@ -105,11 +113,13 @@ TEST_F(GossipPageTest, OneNodeAndTwo)
 {
     const ClusterKey key = clusters.add(agreed(1));
     open();
-    EXPECT_EQ(matrix().model()->rowCount(), 1);
+    EXPECT_FALSE(matrix().isVisible());
+    EXPECT_TRUE(child<QWidget>("members").hasFocus());
     EXPECT_EQ(panel().lines().front().state, State::Ok);
     clusters.fixture(key) = agreed(2).believe(1, 0, Belief::NotSeen);
     clusters.publish(key);
     settle();
+    EXPECT_TRUE(matrix().isVisible());
     EXPECT_EQ(matrix().model()->rowCount(), 2);
     EXPECT_EQ(panel().lines().front().text, u"app2 does not see app1; app1 does see app2."_s);
 }
@@ -127,23 +137,50 @@ TEST_F(GossipPageTest, ManyNodesStandInOneMatrixThatIsSeenAcross)
     theme.setTextScale(1);
 }
 
-TEST_F(GossipPageTest, TheSourcesAreSwitchedAndOneAloneNeedsNoSwitch)
+TEST_F(GossipPageTest, ACellShowsTheWorseNewsOfBothSources)
 {
-    const ClusterKey key = clusters.add(agreed(3).believe(0, 2, Belief::Dead));
+    const ClusterKey key = clusters.add(agreed(3).believe(0, 2, Belief::Dead, BeliefSource::Gossip));
     open();
-    EXPECT_EQ(panel().findChildren<BeliefMatrixView *>().size(), 1);
-    EXPECT_EQ(panel().view(), BeliefView::Both);
-    page().setView(BeliefView::Gossip);
-    settle();
     EXPECT_EQ(matrix().model()->index(0, 2).data().toString(), u"dead"_s);
-    page().setView(BeliefView::Api);
-    EXPECT_EQ(matrix().model()->index(0, 2).data().toString(), u"not seen"_s);
-    clusters.fixture(key) = nodes(3).agreed(false);
-    clusters.publish(key);
-    page().setView(BeliefView::Gossip);
+    EXPECT_TRUE(speech::textIn(*child<QWidget>("members").parentWidget()).contains(u"by API and gossip"_s));
+    clusters.publish(key, nodes(3).agreed(false).state());
     settle();
-    EXPECT_EQ(matrix().model()->index(0, 2).data().toString(), u"seen"_s); // there is no other
-    EXPECT_FALSE(child<QWidget>("gossipSource").isVisible());
+    EXPECT_EQ(matrix().model()->index(0, 2).data().toString(), u"seen"_s);
+    EXPECT_FALSE(speech::textIn(*child<QWidget>("members").parentWidget()).contains(u"by API and gossip"_s));
+}
+
+TEST_F(GossipPageTest, AMemberOpensItsNodeAndAmongManyTheLostComeFirst)
+{
+    ClusterFixture fixture = agreed(50);
+    for (int from = 0; from < 49; ++from)
+        fixture.believe(from, 49, Belief::Dead);
+    clusters.add(fixture);
+    open();
+    auto &members = child<TextTableView>("members");
+    EXPECT_EQ(members.model()->index(0, MembersModel::OthersSay).data().toString(), u"Dead"_s);
+    EXPECT_TRUE(child<QWidget>("sentences").visibleRegion().boundingRect().isValid()) << "without scrolling";
+    for (int column = 0; column < members.model()->columnCount(); ++column)
+        EXPECT_FALSE(members.isColumnHidden(column)) << column;
+    members.setFocus();
+    members.setCurrentIndex(members.model()->index(0, 0));
+    press(Qt::Key_Return);
+    ASSERT_EQ(window().currentPage(), &node());
+    EXPECT_EQ(node().target(), TargetId{49});
+}
+
+TEST_F(GossipPageTest, WhatToDoLeadsToTheProblemOfTheListsAndNotToAWorseOne)
+{
+    clusters.add(agreed(4)
+                     .unhealthyDatabase(0)
+                     .believe(1, 3, Belief::Suspected)
+                     .add(Code::GossipSuspect, {3}, {{u"by"_s, QJsonArray{u"app2"_s}}}));
+    open();
+    page().findChild<QPushButton *>(u"to.board"_s)->click();
+    settle();
+    ASSERT_EQ(window().currentPage(), &board());
+    const Problem *shown = child<ProblemCard>("doThisNow").problem();
+    ASSERT_NE(shown, nullptr);
+    EXPECT_EQ(shown->cause().code, Code::GossipSuspect);
 }
 
 TEST_F(GossipPageTest, KeysMoveAndOpenNodes)
@@ -186,14 +223,13 @@ TEST_F(GossipPageTest, CellsAndHeadersHaveToolTipsAndAccessibleNames)
     fixture.file.nodes[1].name = fixture.target(1).settings.name = u"<b>app2</b>"_s;
     clusters.add(fixture);
     open();
-    page().setView(BeliefView::Gossip);
-    settle();
     QAccessibleInterface *table = QAccessible::queryAccessibleInterface(&matrix());
     ASSERT_NE(table, nullptr);
     ASSERT_NE(table->tableInterface(), nullptr);
     QAccessibleInterface *cell = table->tableInterface()->cellAt(0, 2);
     ASSERT_NE(cell, nullptr);
-    EXPECT_EQ(cell->text(QAccessible::Name), u"app1 reports app3 as dead, by gossip, 6 s ago"_s);
+    EXPECT_EQ(cell->text(QAccessible::Name),
+              u"app1 sees app3, by its API, 4 s ago; app1 reports app3 as dead, by gossip, 6 s ago; the two differ"_s);
     EXPECT_FALSE(matrix().accessibleName().isEmpty());
 
     const QPoint at = middle(0, 1);
@@ -220,19 +256,20 @@ TEST_F(GossipPageTest, ThePointerShowsACellAndLeavingShowsTheCurrentOne)
     EXPECT_TRUE(cellLine().startsWith(u"app1 sees app2"_s)) << cellLine().toStdString();
 }
 
-TEST_F(GossipPageTest, CopiesAsTextAndMarkdown)
+TEST_F(GossipPageTest, CopiesMembersSentencesAndMatrix)
 {
     clusters.add(agreed(2).believe(0, 1, Belief::NotSeen));
     open();
     press(Qt::Key_C, Qt::ControlModifier);
     const QString text = QApplication::clipboard()->text();
-    EXPECT_TRUE(text.startsWith(u"Who sees whom – production\n"_s));
+    EXPECT_TRUE(text.startsWith(u"## Who sees whom – production\n"_s));
+    EXPECT_TRUE(text.contains(u"| Node | Gossip address | The others say |"_s));
     EXPECT_TRUE(text.contains(u"app1 does not see app2; app2 does see app1.\n"_s));
-    EXPECT_TRUE(text.contains(u"app1\titself\tnot seen\n"_s));
-    EXPECT_EQ(announced(), u"Copied the matrix as text."_s);
-    child<QPushButton>("gossipCopyMarkdown").click();
-    EXPECT_TRUE(QApplication::clipboard()->text().contains(u"| app1 | itself | not seen |\n"_s));
-    EXPECT_TRUE(QApplication::clipboard()->text().startsWith(u"## Who sees whom – production\n"_s));
+    EXPECT_TRUE(text.contains(u"| app1 | itself | not seen |\n"_s));
+    EXPECT_EQ(announced(), u"Copied as Markdown."_s);
+    QApplication::clipboard()->clear();
+    child<QPushButton>("gossipCopy").click();
+    EXPECT_EQ(QApplication::clipboard()->text(), text);
 }
 
 TEST_F(GossipPageTest, AChangeIsAnnouncedAndTheFirstSightIsNot)
@@ -293,7 +330,7 @@ TEST_F(GossipPageTest, EachProductHasABlock)
     open();
     ASSERT_EQ(page().panels().size(), 2U);
     EXPECT_EQ(panel(1).matrix().rowCount(), 2);
-    EXPECT_TRUE(page().plainText().contains(u"\nGeneric\n"_s));
+    EXPECT_TRUE(speech::textIn(panel(1)).contains(u"Generic"_s));
     clusters.fixture(key) = agreed(5);
     clusters.publish(key);
     EXPECT_EQ(page().panels().size(), 1U);
@@ -312,6 +349,41 @@ TEST_F(GossipPageTest, WhatTheFileCanMendLeadsToTheEditor)
     EXPECT_TRUE(child<QPushButton>("editForGossip").isVisible());
     child<QPushButton>("editForGossip").click();
     EXPECT_EQ(prompts.errors.size(), 1U); // that file cannot be read
+}
+
+TEST_F(GossipPageTest, TellsOfChangesAsTheyAreRecordedAndGivesStripsOnlyToTheirNodes)
+{
+    ClusterFixture fixture = agreed(50);
+    ClusterHistory history(scratch.filePath(u"history"_s), fixture.file, clock);
+    const auto closeFirst = qScopeGuard([this] { owned.reset(); });
+    clusters.keptHistory = &history;
+    const ClusterKey key = clusters.add(fixture);
+    const auto watchAMinute = [&] {
+        clock.advance(std::chrono::minutes(1));
+        const ClusterStatePtr state = fixture.state();
+        history.recorder().published(state);
+        clusters.publish(key, state);
+    };
+    watchAMinute();
+    watchAMinute();
+    open();
+    const auto &card = child<QWidget>("membership");
+    const auto shows = [&card](const QString &text) {
+        return waitFor([&] { return speech::textIn(card).contains(text); });
+    };
+    ASSERT_TRUE(shows(u"No change was seen."_s));
+    EXPECT_TRUE(shows(u"All 50 nodes"_s));
+
+    fixture.add(Code::GossipSuspect, {20}, {{u"by"_s, QJsonArray{u"app2"_s}}});
+    watchAMinute();
+    watchAMinute();
+    ASSERT_TRUE(shows(u"app2 suspected app21"_s));
+    const QList<QWidget *> strips = card.findChildren<QWidget *>(u"membershipStrip"_s);
+    ASSERT_EQ(strips.size(), 2);
+    EXPECT_EQ(strips[0]->accessibleName(), u"app21"_s);
+    EXPECT_TRUE(strips[0]->accessibleDescription().endsWith(u"in doubt"_s));
+    EXPECT_EQ(strips[1]->accessibleName(), u"Other 49"_s);
+    EXPECT_EQ(strips[1]->accessibleDescription(), QString());
 }
 
 TEST(BeliefGeometryTest, FitsWhatThereIsAndStaysReadable)

@@ -2,9 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
 
+#include "history/ClusterHistory.h"
+#include "history/recording/FlightRecorder.h"
+#include "support/WaitFor.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/gossip/BeliefPanel.h"
 #include "ui/gossip/GossipPage.h"
+#include "ui/gossip/MembershipCard.h"
+
+#include <QJsonArray>
 
 namespace rollcall::test {
 
@@ -13,8 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 void take(const MakeStage &make, const QString &name, const std::function<ClusterFixture(const FakeClock &)> &fixture,
-          int row = -1, int column = -1, BeliefView view = BeliefView::Both, double textScale = 1,
-          QSize size = QSize(1280, 800))
+          int row = -1, int column = -1, double textScale = 1, QSize size = QSize(1280, 800))
 {
     auto stage = make();
     stage->theme().setTextScale(textScale);
@@ -22,7 +27,6 @@ void take(const MakeStage &make, const QString &name, const std::function<Cluste
     MainWindow &window = stage->window(size);
     window.showPage(u"gossip"_s);
     auto &page = *window.findChild<GossipPage *>();
-    page.setView(view);
     if (!page.panels().empty() && row >= 0) {
         BeliefMatrixView &matrix = page.panels().front()->matrixView();
         matrix.setCurrentIndex(matrix.model()->index(row, column));
@@ -45,10 +49,52 @@ ClusterFixture big(const FakeClock &clock, int nodes)
     return fixture;
 }
 
+/// A day with two hours unwatched, a short suspicion, and a last node that is cut off at its end.
+void takeDay(const MakeStage &make, int count)
+{
+    auto stage = make();
+    const auto stateAt = [&](int minute) {
+        ClusterFixture fixture(u"production"_s, count, stage->clock);
+        fixture.agreed();
+        QJsonArray others;
+        for (int node = 0; node < count - 1 && minute > 1400; ++node) {
+            fixture.split({node}, {count - 1});
+            others << fixture.target(node).settings.name;
+        }
+        if (!others.isEmpty())
+            fixture.add(Code::NodeMissingFromCluster, {count - 1}, {{u"by"_s, others}});
+        if (minute == 550)
+            fixture.add(Code::GossipSuspect, {1}, {{u"by"_s, QJsonArray{u"app1"_s}}});
+        return fixture;
+    };
+    ClusterHistory history(stage->scratch(u"history"_s), stateAt(0).file, stage->clock);
+    std::optional<ClusterFixture> fixture;
+    for (int minute = 0; minute < 1450; ++minute) {
+        stage->clock.advance(std::chrono::minutes(1));
+        if (minute == 0 || minute == 550 || minute == 551 || minute == 1401)
+            fixture = stateAt(minute);
+        if (minute < 200 || minute > 320)
+            history.recorder().published(fixture->state());
+        if (minute % 100 == 0) { // the recorder's queue is limited
+            bool isWritten = false;
+            const Job job = history.recorder().readSpan([&](RecordedSpan &&) { isWritten = true; });
+            waitFor([&] { return isWritten; });
+        }
+    }
+    stage->clusters.keptHistory = &history;
+    const ClusterKey key = stage->clusters.add(stateAt(1450));
+    stage->window().showPage(u"gossip"_s);
+    waitFor([&] { return !stage->window().findChild<MembershipCard *>()->changes().empty(); });
+    stage->take(u"gossip-day-%1"_s.arg(count));
+    stage->clusters.close(key);
+}
+
 } // namespace
 
 void gossipPages(const MakeStage &make)
 {
+    takeDay(make, 3);
+    takeDay(make, 50);
     {
         auto stage = make();
         stage->window().showPage(u"gossip"_s);
@@ -71,8 +117,8 @@ void gossipPages(const MakeStage &make)
         return fixture;
     };
     take(make, u"gossip-5"_s, dead, 0, 2);
-    take(make, u"gossip-5-large"_s, dead, 0, 2, BeliefView::Both, 2);
-    take(make, u"gossip-5-small"_s, dead, 0, 2, BeliefView::Both, 1, QSize(720, 560));
+    take(make, u"gossip-5-large"_s, dead, 0, 2, 2);
+    take(make, u"gossip-5-small"_s, dead, 0, 2, 1, QSize(720, 560));
     take(make, u"gossip-split"_s, [](const FakeClock &clock) {
         return ClusterFixture(u"production"_s, 5, clock).agreed().split({0, 1, 3}, {2, 4});
     });
@@ -83,7 +129,7 @@ void gossipPages(const MakeStage &make)
     take(
         make, u"gossip-64"_s, [](const FakeClock &clock) { return big(clock, 64); }, 4, 11);
     take(
-        make, u"gossip-64-large"_s, [](const FakeClock &clock) { return big(clock, 64); }, 4, 11, BeliefView::Both, 2);
+        make, u"gossip-64-large"_s, [](const FakeClock &clock) { return big(clock, 64); }, 4, 11, 2);
     take(make, u"gossip-encrypted"_s, [](const FakeClock &clock) {
         return ClusterFixture(u"production"_s, 4, clock).agreed().closedGossip(GossipFact::Access::NeedsKey);
     });

@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "history/recording/MembershipHistory.h"
+
+#include "history/recording/PackedContent.h"
+#include "history/recording/RecordingFile.h"
+
+#include <QSqlQuery>
+#include <QVariant>
+#include <algorithm>
+#include <limits>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MostMembershipStates = 2000;
+/// After a gap, the first sweep takes a moment, in which the old standing no longer counts.
+constexpr qint64 SweepAfterGap = 60'000;
+/// Nodes notice a loss one after the other, first as a suspicion. Within this time, that is one change.
+constexpr qint64 OneChange = 60'000;
+
+/// Absent if the span is no news.
+std::optional<MembershipChange> changeAt(const std::vector<MemberSpan> &spans, std::size_t index)
+{
+    using Kind = MemberStanding::Kind;
+    const MemberSpan &span = spans[index];
+    const Kind kind = span.standing.kind;
+    const MemberStanding before = index == 0 ? MemberStanding{Kind::Member} : spans[index - 1].standing;
+    const MemberSpan *next = index + 1 < spans.size() && spans[index + 1].from == span.to ? &spans[index + 1] : nullptr;
+    const bool isAway = span.standing.isAway();
+    const bool leadsToLoss = !isAway && next && span.to - span.from < OneChange && next->standing.isAway();
+    const bool returns = !isAway && before.isAway();
+    if (kind == before.kind || (!returns && (kind == Kind::Member || leadsToLoss)))
+        return std::nullopt;
+    return MembershipChange{.at = span.from,
+                            .nodes = {},
+                            .standing = returns ? MemberStanding{Kind::Member} : span.standing,
+                            .isExact = index > 0 && span.from - spans[index - 1].to < SweepAfterGap,
+                            .lasted = next && !returns ? span.to - span.from : 0};
+}
+
+} // namespace
+
+MembershipHistory MembershipHistory::read(const QString &recording, const RecordingOutline &outline)
+{
+    MembershipHistory history;
+    const auto database = Database::open(recording, recordingSchema(), Database::Mode::Salvage);
+    if (!database)
+        return history;
+    QSqlQuery find(database.value()->connection());
+    find.setForwardOnly(true);
+    QSqlError error;
+    if (!runStatement(find,
+                      u"SELECT utc, content FROM change WHERE id IN (SELECT id FROM change WHERE utc >= "
+                      "coalesce((SELECT max(utc) FROM change WHERE utc <= ?), 0) ORDER BY utc DESC LIMIT ?) ORDER BY "
+                      "utc, id"_s,
+                      {std::min(outline.begin, outline.end.addDays(-1)).toMSecsSinceEpoch(), MostMembershipStates},
+                      error))
+        return history;
+    bool hasRow = find.next();
+    // An exported recording lacks the change that led to its first state.
+    if (outline.first && std::ssize(outline.changes) < MostMembershipStates &&
+        (!hasRow || find.value(0).toLongLong() > outline.first->utc.toMSecsSinceEpoch()))
+        history.add(outline.first->utc.toMSecsSinceEpoch(), stableOf(*outline.first));
+    OutlineReader reader;
+    for (; hasRow; hasRow = find.next()) {
+        StateChange change;
+        reader.read(packedcontent::unpacked(find.value(1).toByteArray()).value_or(QByteArray()), State::Unknown,
+                    change);
+        history.add(find.value(0).toLongLong(), *change.state);
+    }
+    // The last state does not hold for the time that is damaged.
+    return find.lastError().isValid() ? MembershipHistory() : history;
+}
+
+void MembershipHistory::add(qint64 at, const ClusterState &state)
+{
+    MemberStandings standings = storedStandingsOf(state);
+    for (const auto &[node, spans] : m_spans)
+        standings.try_emplace(node);
+    const auto isAway = [&standings](const QString &node) { return standings.at(node).isAway(); };
+    for (const auto &[node, standing] : standings) {
+        std::vector<MemberSpan> &spans = m_spans[node];
+        if (!spans.empty() && spans.back().standing.kind == standing.kind) {
+            if (standing.doubters.size() > spans.back().standing.doubters.size())
+                spans.back().standing = standing;
+            continue;
+        }
+        if (!spans.empty()) {
+            MemberSpan &last = spans.back();
+            last.to = at;
+            // A node that is being cut off suspects all the others, which is no news about them.
+            if (standing.kind == MemberStanding::Kind::Member && !last.standing.isAway() &&
+                at - last.from < OneChange && !last.standing.doubters.isEmpty() &&
+                std::ranges::all_of(last.standing.doubters, isAway))
+                last.standing = standing;
+        }
+        spans.push_back({at, std::numeric_limits<qint64>::max(), standing});
+    }
+}
+
+std::vector<MemberSpan> MembershipHistory::spans(const QString &node, qint64 until,
+                                                 const std::vector<RecordingGap> &gaps) const
+{
+    std::vector<MemberSpan> seen;
+    const auto all = m_spans.find(node);
+    if (all == m_spans.end())
+        return seen;
+    for (MemberSpan span : all->second) {
+        if (span.from > until || span.standing.kind == MemberStanding::Kind::Unknown)
+            continue;
+        const qint64 end = std::exchange(span.to, std::min(span.to, until + 1));
+        for (const RecordingGap &gap : gaps) {
+            const qint64 from = gap.begin.toMSecsSinceEpoch();
+            const qint64 to = gap.end.toMSecsSinceEpoch();
+            if (to <= span.from || from >= span.to)
+                continue;
+            if (from > span.from)
+                seen.push_back({span.from, from, span.standing});
+            span.from = end - to < SweepAfterGap || to >= until ? span.to : to;
+        }
+        if (span.from < span.to)
+            seen.push_back(std::move(span));
+    }
+    return seen;
+}
+
+std::vector<MembershipChange> MembershipHistory::changes(qint64 from, qint64 until,
+                                                         const std::vector<RecordingGap> &gaps) const
+{
+    std::map<std::tuple<qint64, MemberStanding::Kind, QStringList>, MembershipChange, std::greater<>> found;
+    for (const auto &[node, all] : m_spans) {
+        const std::vector<MemberSpan> seen = spans(node, until, gaps);
+        for (std::size_t i = 0; i < seen.size(); ++i) {
+            const std::optional<MembershipChange> change = seen[i].to > from ? changeAt(seen, i) : std::nullopt;
+            if (!change || (change->at < from && change->standing.kind == MemberStanding::Kind::Member))
+                continue;
+            // Nodes that lose each other are one change, and so are nodes that the same peers lose.
+            QStringList involved = change->standing.doubters;
+            if (involved.size() == 1 && found.contains({change->at, change->standing.kind, {node}})) {
+                MembershipChange &other = found[{change->at, change->standing.kind, {node}}];
+                if (other.nodes == involved) {
+                    other.standing.doubters = other.nodes << node;
+                    continue;
+                }
+            }
+            MembershipChange &same =
+                found.try_emplace({change->at, change->standing.kind, std::move(involved)}, *change).first->second;
+            same.nodes << node;
+            same.lasted = same.lasted == change->lasted ? same.lasted : 0;
+        }
+    }
+    std::vector<MembershipChange> changes;
+    changes.reserve(found.size());
+    for (auto &[key, change] : found)
+        changes.push_back(std::move(change));
+    return changes;
+}
+
+} // namespace rollcall

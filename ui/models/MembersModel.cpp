@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/MembersModel.h"
+
+#include "ui/models/CopyText.h"
+#include "ui/models/Words.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Absent for a member in good standing.
+std::optional<Severity> severityOfStanding(MemberStanding::Kind kind)
+{
+    switch (kind) {
+    case MemberStanding::Kind::Member:
+        return std::nullopt;
+    case MemberStanding::Kind::Unknown:
+        return Severity::Unknown;
+    case MemberStanding::Kind::Planned:
+        return Severity::Info;
+    case MemberStanding::Kind::Disputed:
+    case MemberStanding::Kind::Suspected:
+        return Severity::Warning;
+    case MemberStanding::Kind::Lost:
+    case MemberStanding::Kind::Down:
+        break;
+    }
+    return Severity::Critical;
+}
+
+QString gossipAddressOf(const TargetState &node)
+{
+    if (!node.held || !node.settings.gossip)
+        return Wording::plain(node.gossipAddress.value_or(QString()), 64);
+    // A node that nobody lists is still known by the address at which its own list was read.
+    const QString address = Wording::plain(node.gossipAddress.value_or(node.settings.url.host()), 64);
+    return address.contains(u':') ? address : u"%1:%2"_s.arg(address, QString::number(node.settings.gossip->port));
+}
+
+} // namespace
+
+MembersModel::MembersModel(QObject *parent)
+    : TextTable({tr("Node"), tr("Gossip address"), tr("The others say"), tr("Version"), tr("Configuration"),
+                 tr("Last change")},
+                {}, parent)
+{}
+
+void MembersModel::setMembers(const ClusterState &state, const std::vector<TargetId> &nodes,
+                              const std::vector<MembershipChange> &changes)
+{
+    const MemberStandings standings = standingsOf(state);
+    const bool isGrey = state.isPaused || state.isOffline;
+    std::vector<Row> rows;
+    for (const TargetId id : nodes) {
+        const TargetState &node = state.target(id);
+        const QString &name = node.settings.name;
+        const MemberStanding &standing = standings.at(name);
+        const std::optional<Severity> severity = isGrey ? Severity::Unknown : severityOfStanding(standing.kind);
+        Row row{.key = name,
+                .cells = {Wording::plain(name, 64), gossipAddressOf(node),
+                          nodes.size() == 1 ? tr("No other node")
+                                            : words::capital(standingText(standing, words::wording())),
+                          Wording::plain(node.version.value_or(QString()), 40),
+                          Wording::plain(node.configHash.value_or(QString()).left(6)),
+                          lastChange(name, changes, state.utc.toLocalTime().date())},
+                .toolTip = {},
+                .severity = severity ? int(*severity) : -1,
+                .isDim = isGrey,
+                .isOk = !severity};
+        std::ranges::replace(row.cells, QString(), u"–"_s);
+        rows.push_back(std::move(row));
+    }
+    if (rows.size() > FewNodes)
+        std::ranges::stable_sort(rows, std::greater(), &Row::severity);
+    setRows(std::move(rows));
+}
+
+QString MembersModel::lastChange(const QString &node, const std::vector<MembershipChange> &changes, const QDate &today)
+{
+    const auto last =
+        std::ranges::find_if(changes, [&node](const MembershipChange &each) { return each.nodes.contains(node); });
+    if (last == changes.end())
+        return tr("None seen");
+    const QString time = timeText(*last, today);
+    switch (last->standing.kind) {
+    case MemberStanding::Kind::Member:
+        return tr("Rejoined %1").arg(time);
+    case MemberStanding::Kind::Planned:
+        return tr("Left %1").arg(time);
+    case MemberStanding::Kind::Lost:
+    case MemberStanding::Kind::Down:
+        return tr("Lost %1").arg(time);
+    case MemberStanding::Kind::Unknown:
+    case MemberStanding::Kind::Disputed:
+    case MemberStanding::Kind::Suspected:
+        break;
+    }
+    return tr("In doubt %1").arg(time);
+}
+
+QString MembersModel::timeText(qint64 at, const QDate &today)
+{
+    return words::moment(QDateTime::fromMSecsSinceEpoch(at), today).chopped(3);
+}
+
+QString MembersModel::timeText(const MembershipChange &change, const QDate &today)
+{
+    return change.isExact ? timeText(change.at, today) : tr("%1 or earlier").arg(timeText(change.at, today));
+}
+
+QString MembersModel::toMarkdown() const
+{
+    QString text;
+    for (const QString &line : toText().split(u'\n', Qt::SkipEmptyParts)) {
+        QStringList cells = line.split(u'\t');
+        std::ranges::transform(cells, cells.begin(), [](const QString &cell) { return copy_text::escaped(cell); });
+        const bool isHead = text.isEmpty();
+        text += u"| " % cells.join(u" | ") % u" |\n";
+        if (isHead)
+            text += u"|---"_s.repeated(columnCount()) % u"|\n";
+    }
+    return text;
+}
+
+} // namespace rollcall
