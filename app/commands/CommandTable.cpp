@@ -16,7 +16,6 @@
 #include "commands/MaintenanceCommand.h"
 #include "commands/NotifyCommand.h"
 #include "commands/PlainManual.h"
-#include "commands/PlainReport.h"
 #include "commands/ReleasesCommand.h"
 #include "commands/ReplayCommand.h"
 #include "commands/ReportCommand.h"
@@ -25,6 +24,7 @@
 #include "commands/TrialCommand.h"
 #include "commands/TrustCommand.h"
 #include "commands/WatchCommand.h"
+#include "document/TextWriter.h"
 
 namespace rollcall {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/ComparisonReport.h"
 #include "commands/Command.h"
-#include "commands/PlainReport.h"
+#include "document/TextWriter.h"
 #include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 #include <QJsonArray>

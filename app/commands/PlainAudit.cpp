@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/ShellQuoting.h"
 #include "commands/AuditCommand.h"
-#include "commands/PlainReport.h"
+#include "document/TextWriter.h"
 #include "health/state/SiteShape.h"
 #include "health/wording/Wording.h"
 #include "trust/HostAgreement.h"

@@ -4,7 +4,7 @@
 
 #include "base/ManualPlace.h"
 #include "commands/CommandTable.h"
-#include "commands/PlainReport.h"
+#include "document/TextWriter.h"
 
 #include <QDir>
 #include <QFile>
@@ -73,8 +73,7 @@ QString proseLines(const QString &line)
     static const QRegularExpression bullet(uR"(^ *(- |\d+\. )?)"_s);
     const QString lead = bullet.match(line).captured();
     const QString words = withoutMarkup(line.mid(lead.size())).trimmed();
-    return words.isEmpty() ? u"\n"_s
-                           : wrapped(words, QString(lead.size(), u' '), PageWidth).replace(0, lead.size(), lead);
+    return words.isEmpty() ? u"\n"_s : wrapped(words, QString(lead.size(), u' '), PageWidth, lead);
 }
 
 /// From the place's heading to the next one that is not below it, followed by a link to the whole page.

@@ -74,17 +74,18 @@ void HtmlWriter::list(const QStringList &items)
     m_body += u"</ul>\n"_s;
 }
 
-void HtmlWriter::instructions(const std::vector<Instruction> &all)
+void HtmlWriter::instructions(const std::vector<Instruction> &all, Order order)
 {
     if (all.empty())
         return;
-    m_body += u"<ol>\n"_s;
+    m_body += order == Order::Numbered ? u"<ol>\n"_s : u"<ul>\n"_s;
     for (const Instruction &each : all) {
         m_body += u"<li>"_s + cleaned(each.text).toHtmlEscaped();
         code(each.command);
+        list(each.details);
         m_body += u"</li>\n"_s;
     }
-    m_body += u"</ol>\n"_s;
+    m_body += order == Order::Numbered ? u"</ol>\n"_s : u"</ul>\n"_s;
 }
 
 void HtmlWriter::table(const QStringList &head, const std::vector<Row> &rows)

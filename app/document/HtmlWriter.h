@@ -18,7 +18,7 @@ public:
     void paragraph(const Cell &text) override;
     void figures(const std::vector<Figure> &all) override;
     void list(const QStringList &items) override;
-    void instructions(const std::vector<Instruction> &all) override;
+    void instructions(const std::vector<Instruction> &all, Order order) override;
     void table(const QStringList &head, const std::vector<Row> &rows) override;
     void chart(const LineChart &chart) override;
     void strips(const std::vector<BarStrip> &all) override;

@@ -2,23 +2,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "document/MarkdownWriter.h"
 #include <QRegularExpression>
-#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-QString MarkdownWriter::escaped(const QString &text) const
+QString escapedMarkdown(const QString &text)
 {
     static const QRegularExpression markup(uR"(([\\`*_<>\[\]|#~&$]|^[-+]))"_s);
     static const QRegularExpression numbering(uR"(^(\d+)([.)] ))"_s);
     // No escape prevents a mention, but a word joiner does.
     static const QRegularExpression mention(uR"(\B@)"_s);
-    return cleaned(text)
-        .simplified()
+    return text.simplified()
         .replace(markup, uR"(\\1)"_s)
         .replace(numbering, uR"(\1\\2)"_s)
         .replace(mention, u"@\u2060"_s);
+}
+
+QString MarkdownWriter::escaped(const QString &text) const
+{
+    return escapedMarkdown(cleaned(text));
 }
 
 void MarkdownWriter::title(const QString &subject, const QString &headline)
@@ -54,17 +57,21 @@ void MarkdownWriter::list(const QStringList &items)
     m_blocks << lines.join(u'\n');
 }
 
-void MarkdownWriter::instructions(const std::vector<Instruction> &all)
+void MarkdownWriter::instructions(const std::vector<Instruction> &all, Order order)
 {
+    QStringList lines;
     int number = 0;
     for (const Instruction &each : all) {
-        const QString marker = u"%1. "_s.arg(++number);
-        m_blocks << marker + escaped(each.text);
+        const QString marker = order == Order::Numbered ? u"%1. "_s.arg(++number) : u"- "_s;
+        const QString inside(marker.size(), u' ');
+        lines << marker + (each.isTask ? u"[ ] "_s : QString()) + escaped(each.text);
         // Indented, because a command could close a fence.
-        const QString indent(marker.size() + 4, u' ');
-        if (!each.command.isEmpty())
-            m_blocks << indent + cleaned(each.command).replace(u'\n', QString(u'\n' + indent));
+        if (const QString indent = u'\n' + inside + u"    "_s; !each.command.isEmpty())
+            lines << indent + cleaned(each.command).replace(u'\n', indent) + u'\n';
+        for (const QString &detail : each.details)
+            lines << inside + u"- "_s + escaped(detail);
     }
+    m_blocks << lines.join(u'\n').trimmed();
 }
 
 void MarkdownWriter::table(const QStringList &head, const std::vector<Row> &rows)
@@ -72,6 +79,13 @@ void MarkdownWriter::table(const QStringList &head, const std::vector<Row> &rows
     if (rows.empty())
         return;
     const qsizetype columns = std::ssize(rows.front());
+    if (head.isEmpty() && columns == 2) { // a table would have an empty head
+        std::vector<Figure> all;
+        all.reserve(rows.size());
+        for (const Row &row : rows)
+            all.push_back({row.front().text, row.back()});
+        return figures(all);
+    }
     QString text = u"|"_s;
     for (qsizetype i = 0; i < columns; ++i)
         text += u" %1 |"_s.arg(escaped(head.value(i)));
@@ -82,36 +96,6 @@ void MarkdownWriter::table(const QStringList &head, const std::vector<Row> &rows
             text += u" %1 |"_s.arg(escaped(cell.text));
     }
     m_blocks << text;
-}
-
-void MarkdownWriter::chart(const LineChart &chart)
-{
-    std::vector<Row> rows;
-    for (const LineChart::Line &line : chart.lines) {
-        if (line.points.empty())
-            continue;
-        const auto range = std::ranges::minmax_element(line.points, {}, &LineChart::Point::value);
-        rows.push_back(
-            {{line.name}, {chart.sparkline(line)}, {chart.figure(range.min->value)}, {chart.figure(range.max->value)}});
-    }
-    table({chart.title, u"Over time"_s, u"Lowest"_s, u"Highest"_s}, rows);
-}
-
-void MarkdownWriter::strips(const std::vector<BarStrip> &all)
-{
-    std::vector<Row> rows;
-    for (const BarStrip &strip : all) {
-        QString bars;
-        for (const BarStrip::Bar &bar : strip.bars) {
-            if (bar.mark == BarStrip::Mark::Good)
-                bars += bar.isPartial ? u'▄' : u'█';
-            else
-                bars += bar.mark == BarStrip::Mark::Unwatched ? QChar(u'·') : bar.sign();
-        }
-        rows.push_back({{strip.name}, {bars}, {strip.figure}});
-    }
-    table({u"What"_s, u"Over time"_s, u"Available"_s}, rows);
-    paragraph({u"█ available, ▄ watched in part, ! degraded, × outage, ◆ planned, ? impact unknown, · not watched"_s});
 }
 
 QString MarkdownWriter::finished() const

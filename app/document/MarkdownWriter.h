@@ -6,7 +6,10 @@
 
 namespace rollcall {
 
-/// Markdown with tables, as GitHub, GitLab and Mattermost read it. A chart becomes a table of sparklines, in English.
+/// Any text as part of one line of Markdown, in which it is neither markup nor a mention.
+QString escapedMarkdown(const QString &text);
+
+/// Markdown with tables, as GitHub, GitLab and Mattermost read it.
 class MarkdownWriter final : public ReportWriter
 {
 public:
@@ -15,10 +18,8 @@ public:
     void paragraph(const Cell &text) override;
     void figures(const std::vector<Figure> &all) override;
     void list(const QStringList &items) override;
-    void instructions(const std::vector<Instruction> &all) override;
+    void instructions(const std::vector<Instruction> &all, Order order) override;
     void table(const QStringList &head, const std::vector<Row> &rows) override;
-    void chart(const LineChart &chart) override;
-    void strips(const std::vector<BarStrip> &all) override;
     QString finished() const override;
 
 private:

@@ -31,8 +31,11 @@ public:
     struct Instruction
     {
         QString text;
-        QString command;
+        QString command = {};
+        QStringList details = {}; ///< what the command may show, or more about the text
+        bool isTask = false;      ///< gets a box to tick, where the format has one
     };
+    enum class Order { Numbered, Loose };
 
     virtual ~ReportWriter() = default;
 
@@ -44,11 +47,12 @@ public:
     virtual void paragraph(const Cell &text) = 0;
     virtual void figures(const std::vector<Figure> &all) = 0;
     virtual void list(const QStringList &items) = 0;
-    virtual void instructions(const std::vector<Instruction> &all) = 0;
+    virtual void instructions(const std::vector<Instruction> &all, Order order) = 0;
     virtual void table(const QStringList &head, const std::vector<Row> &rows) = 0;
-    virtual void chart(const LineChart &chart) = 0;
+    /// Unless the format can draw, a table of sparklines, in English.
+    virtual void chart(const LineChart &chart);
     /// With a key, in English.
-    virtual void strips(const std::vector<BarStrip> &all) = 0;
+    virtual void strips(const std::vector<BarStrip> &all);
     virtual QString finished() const = 0;
 
 protected:

@@ -3,8 +3,8 @@
 #include "ui/gossip/BeliefPanel.h"
 
 #include "diagnosis/Diagnosis.h"
+#include "document/MarkdownWriter.h"
 #include "ui/gossip/BeliefMatrixView.h"
-#include "ui/models/CopyText.h"
 #include "ui/models/MembersModel.h"
 #include "ui/models/Words.h"
 #include "ui/panels/CardLinesView.h"
@@ -139,7 +139,7 @@ QString BeliefPanel::toMarkdown() const
 {
     QString text;
     for (const BeliefLine &line : m_lines)
-        text += u"- " % copy_text::escaped(line.text) % u'\n';
+        text += u"- " % escapedMarkdown(line.text) % u'\n';
     return text + u'\n' + matrix().toMarkdown();
 }
 

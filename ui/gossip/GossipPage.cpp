@@ -3,11 +3,11 @@
 #include "ui/gossip/GossipPage.h"
 
 #include "diagnosis/VerdictWording.h"
+#include "document/MarkdownWriter.h"
 #include "health/state/SiteShape.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/gossip/BeliefPanel.h"
 #include "ui/gossip/MembershipCard.h"
-#include "ui/models/CopyText.h"
 #include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
@@ -277,7 +277,7 @@ void GossipPage::copy()
     if (!state)
         return;
     const QString heading = tr("Who sees whom – %1").arg(Wording::plain(state->file->name, 60));
-    QString text = u"## " % copy_text::escaped(heading) % u"\n\n" % state->utc.toString(Qt::ISODate) % u"\n\n" %
+    QString text = u"## " % escapedMarkdown(heading) % u"\n\n" % state->utc.toString(Qt::ISODate) % u"\n\n" %
                    m_model.toMarkdown();
     for (const BeliefPanel *panel : m_panels)
         text += u'\n' + panel->toMarkdown();

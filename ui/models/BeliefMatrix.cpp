@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/BeliefMatrix.h"
 
-#include "ui/models/CopyText.h"
+#include "document/MarkdownWriter.h"
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
@@ -230,12 +230,12 @@ QString BeliefMatrix::toMarkdown() const
     QString text = QStringLiteral("| ") + Texts::tr("row sees column");
     QString rule = QStringLiteral("|---");
     for (const Member &each : members) {
-        text += QStringLiteral(" | ") + copy_text::escaped(each.name);
+        text += QStringLiteral(" | ") + escapedMarkdown(each.name);
         rule += QStringLiteral("|---");
     }
     text += QStringLiteral(" |\n") + rule + QStringLiteral("|\n");
     for (int row = 0; row < rowCount(); ++row) {
-        text += QStringLiteral("| ") + copy_text::escaped(member(row).name);
+        text += QStringLiteral("| ") + escapedMarkdown(member(row).name);
         for (int column = 0; column < columnCount(); ++column)
             text += QStringLiteral(" | ") + cellWord(row, column);
         text += QStringLiteral(" |\n");

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/CompareSheet.h"
 #include "base/Spreadsheet.h"
+#include "document/MarkdownWriter.h"
 #include "health/wording/Phrases.h"
-#include "ui/models/CopyText.h"
 #include "ui/models/Words.h"
 #include <QRegularExpression>
 
@@ -25,13 +25,13 @@ QString CompareSheet::toCsv() const
 
 QString CompareSheet::toMarkdown(const QString &title) const
 {
-    QStringList parts{u"## %1\n"_s.arg(copy_text::escaped(title))};
+    QStringList parts{u"## %1\n"_s.arg(escapedMarkdown(title))};
     for (const TextGrid *grid : {&settings, &expected, &software}) {
         if (!grid->rows.empty())
             parts << grid->toMarkdown();
     }
     for (const QString &gap : gaps)
-        parts << copy_text::escaped(gap) + u'\n';
+        parts << escapedMarkdown(gap) + u'\n';
     return parts.join(u'\n');
 }
 

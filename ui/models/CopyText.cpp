@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/CopyText.h"
 
+#include "document/MarkdownWriter.h"
 #include "redaction/Redaction.h"
-#include "ui/models/FindingsModel.h"
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace rollcall::copy_text {
@@ -21,22 +22,35 @@ struct CopyText
 };
 
 constexpr qsizetype LongestBody = qsizetype{256} * 1024;
-/// This program's tunnel cannot be used from the user's shell.
-} // namespace
 
-QString escaped(QString text)
+QString valueText(const QJsonValue &value)
 {
-    static const QString special = QStringLiteral("\\`*_{}[]<>()#+!|~");
-    QString out;
-    for (const QChar c : std::as_const(text)) {
-        if (special.contains(c))
-            out += u'\\';
-        out += c == u'\n' ? QChar(u' ') : c;
+    switch (value.type()) {
+    case QJsonValue::Null:
+    case QJsonValue::Undefined:
+        return QStringLiteral("–");
+    case QJsonValue::Bool:
+        return value.toBool() ? QStringLiteral("true") : QStringLiteral("false");
+    case QJsonValue::Double:
+        return QString::number(value.toDouble(), 'g', 10);
+    case QJsonValue::String:
+        return value.toString();
+    case QJsonValue::Array: {
+        QStringList parts;
+        for (const QJsonValue part : value.toArray())
+            parts << valueText(part);
+        return parts.join(u", ");
     }
-    return out;
+    case QJsonValue::Object: {
+        const QJsonObject object = value.toObject();
+        QStringList parts;
+        for (auto it = object.begin(); it != object.end(); ++it)
+            parts << it.key() + QStringLiteral(": ") + valueText(it.value());
+        return parts.join(u", ");
+    }
+    }
+    return {};
 }
-
-namespace {
 
 /// A hex dump with sixteen bytes per line and their readable characters.
 QString hexLines(const QByteArray &bytes)
@@ -57,17 +71,26 @@ QString hexLines(const QByteArray &bytes)
 
 } // namespace
 
+QString evidence(const QJsonObject &evidence, qsizetype longest)
+{
+    QStringList parts;
+    for (auto it = evidence.begin(); it != evidence.end(); ++it)
+        parts << it.key() + QStringLiteral(": ") + valueText(it.value());
+    return Wording::plain(parts.join(u" · "), longest);
+}
+
 QString markdown(const ClusterState &cluster, const TargetState &target, TimePoint now)
 {
     QStringList lines;
     lines << QStringLiteral("## %1 / %2: %3")
-                 .arg(escaped(Wording::plain(cluster.file->name)), escaped(Wording::plain(target.settings.name)),
-                      words::stateWord(target.state));
+                 .arg(escapedMarkdown(Wording::plain(cluster.file->name)),
+                      escapedMarkdown(Wording::plain(target.settings.name)), words::stateWord(target.state));
     lines << QString();
     lines << QStringLiteral("- %1: %2").arg(CopyText::tr("At"), cluster.utc.toString(Qt::ISODate));
-    lines << QStringLiteral("- URL: %1").arg(escaped(target.settings.url.toString(QUrl::RemoveUserInfo)));
+    lines << QStringLiteral("- URL: %1").arg(escapedMarkdown(target.settings.url.toString(QUrl::RemoveUserInfo)));
     if (target.version)
-        lines << QStringLiteral("- %1: %2").arg(CopyText::tr("Version"), escaped(Wording::plain(*target.version)));
+        lines << QStringLiteral("- %1: %2")
+                     .arg(CopyText::tr("Version"), escapedMarkdown(Wording::plain(*target.version)));
     if (target.latencyMs)
         lines << QStringLiteral("- %1: %2").arg(CopyText::tr("Latency"), words::latency(*target.latencyMs));
     if (const QString load = words::load(target); !load.isEmpty())
@@ -76,11 +99,11 @@ QString markdown(const ClusterState &cluster, const TargetState &target, TimePoi
     for (const Finding &finding : target.findings) {
         lines << QStringLiteral("- **%1** `%2`: %3 (%4)")
                      .arg(words::severity(finding.severity), codeName(finding.code),
-                          escaped(words::wording().message(*cluster.file, finding)),
+                          escapedMarkdown(words::wording().message(*cluster.file, finding)),
                           finding.since.toUTC().toString(Qt::ISODate));
-        const QString evidence = FindingsModel::evidence(finding.evidence);
+        const QString evidence = copy_text::evidence(finding.evidence);
         if (!evidence.isEmpty())
-            lines << QStringLiteral("  - %1").arg(escaped(evidence));
+            lines << QStringLiteral("  - %1").arg(escapedMarkdown(evidence));
     }
     if (target.findings.empty())
         lines << CopyText::tr("No problems found.");
@@ -93,7 +116,7 @@ QString markdown(const ClusterState &cluster, const TargetState &target, TimePoi
         const auto spec = target.facts.specs.find(id);
         const QString endpoint = spec == target.facts.specs.end() ? id : spec->second->endpoint;
         lines << QStringLiteral("| %1 | %2 | %3 | %4 | %5 |")
-                     .arg(escaped(Wording::plain(endpoint)), words::outcome(outcome),
+                     .arg(escapedMarkdown(Wording::plain(endpoint)), words::outcome(outcome),
                           outcome.status > 0 ? QString::number(outcome.status) : QStringLiteral("–"),
                           words::latency(outcome.latency),
                           words::age(std::chrono::duration_cast<Milliseconds>(now - outcome.at)));

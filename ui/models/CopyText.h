@@ -12,8 +12,8 @@ namespace rollcall {
 /// Text versions of the node page's content. They never contain a secret; a variable takes its place.
 namespace copy_text {
 
-/// Escapes text for use within a line of Markdown.
-QString escaped(QString text);
+/// The evidence of a finding as `key: value · key: value`, cut if too long.
+QString evidence(const QJsonObject &evidence, qsizetype longest = 300);
 /// A node's state, findings and probes as Markdown, for a ticket.
 QString markdown(const ClusterState &cluster, const TargetState &target, TimePoint now);
 /// A raw answer as plain text: status, headers and body. Control characters and text direction controls are made

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideWords.h"
 
+#include "document/MarkdownWriter.h"
 #include "guide/gates/GateWording.h"
 #include "guide/plan/PlanPage.h"
 #include "health/wording/Phrases.h"
-#include "ui/models/CopyText.h"
 #include "ui/models/GuideDraft.h"
 #include "ui/models/Words.h"
 
@@ -85,15 +85,15 @@ QString stepsMarkdown(const ProcedurePlan &plan)
     QString markdown = u"\n## "_s + GuideWords::tr("Steps") + u"\n\n"_s;
     for (std::size_t i = 0; i < plan.steps.size(); ++i) {
         const ProcedureStep &step = plan.steps[i];
-        markdown += u"- [ ] "_s + copy_text::escaped(QString::number(i + 1) + u". "_s + text(step.title)) + u'\n';
+        markdown += u"- [ ] "_s + escapedMarkdown(QString::number(i + 1) + u". "_s + text(step.title)) + u'\n';
         GuideText title;
         for (const ProcedureCommand &command : step.commands) {
             if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
-                markdown += u"\n  "_s + copy_text::escaped(text(title)) + u'\n';
+                markdown += u"\n  "_s + escapedMarkdown(text(title)) + u'\n';
             const QString fence = fenceFor(command.run);
             const QString host = command.host.isEmpty() ? GuideWords::tr("On this computer:")
                                                         : GuideWords::tr("On %1:").arg(Wording::plain(command.host));
-            markdown += u"\n  "_s + copy_text::escaped(host) + u"\n\n  "_s + fence + u"bash\n  "_s +
+            markdown += u"\n  "_s + escapedMarkdown(host) + u"\n\n  "_s + fence + u"bash\n  "_s +
                         QString(command.run).replace(u'\n', u"\n  "_s) + u"\n  "_s + fence + u"\n\n"_s;
         }
     }
@@ -107,7 +107,7 @@ QString checksMarkdown(const std::vector<Check> &checks)
         if (check.result == Check::Result::Pass)
             continue;
         const QString source = check.source.isEmpty() ? QString() : QString(u" ["_s + check.source + u']');
-        markdown += u"- [ ] "_s + copy_text::escaped(Wording::plain(QString(check.message + source), 600)) + u'\n';
+        markdown += u"- [ ] "_s + escapedMarkdown(Wording::plain(QString(check.message + source), 600)) + u'\n';
     }
     return markdown.isEmpty() ? QString()
                               : QString(u"\n## "_s + GuideWords::tr("Checks that did not pass") + u"\n\n"_s + markdown);
@@ -168,7 +168,7 @@ QString markdown(const GuideDraft &draft)
     const QString title = GuideWords::tr("%1: %2").arg(procedure(draft.request().procedure),
                                                        Wording::plain(draft.state()->file->name, 80));
     QString markdown = draft.isAudit()
-                           ? QString(u"# "_s + copy_text::escaped(title) + u'\n')
+                           ? QString(u"# "_s + escapedMarkdown(title) + u'\n')
                            : planPage(*draft.prepared(), outline, title, PlanForm::Markdown, words::wording());
     if (draft.reason(PlanReason::Kind::NothingToDo))
         return markdown;

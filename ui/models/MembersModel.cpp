@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/MembersModel.h"
 
-#include "ui/models/CopyText.h"
+#include "document/MarkdownWriter.h"
 #include "ui/models/Words.h"
 
 #include <algorithm>
@@ -118,7 +118,7 @@ QString MembersModel::toMarkdown() const
     QString text;
     for (const QString &line : toText().split(u'\n', Qt::SkipEmptyParts)) {
         QStringList cells = line.split(u'\t');
-        std::ranges::transform(cells, cells.begin(), [](const QString &cell) { return copy_text::escaped(cell); });
+        std::ranges::transform(cells, cells.begin(), [](const QString &cell) { return escapedMarkdown(cell); });
         const bool isHead = text.isEmpty();
         text += u"| " % cells.join(u" | ") % u" |\n";
         if (isHead)

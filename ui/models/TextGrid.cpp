@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/TextGrid.h"
 #include "base/Spreadsheet.h"
-#include "ui/models/CopyText.h"
+#include "document/MarkdownWriter.h"
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -22,7 +22,8 @@ bool fitsWord(const TextGrid::Row &row, QStringView word)
 }
 
 /// The header and then each row, with nothing shortened.
-QStringList exportedLines(const TextGrid &grid, QString (*escape)(QString), QStringView separator)
+template <class Escape>
+QStringList exportedLines(const TextGrid &grid, Escape escape, QStringView separator)
 {
     QStringList cells;
     for (const TextGrid::Column &column : grid.columns)
@@ -63,7 +64,7 @@ QString TextGrid::toCsv() const
 
 QString TextGrid::toMarkdown() const
 {
-    QStringList lines = exportedLines(*this, copy_text::escaped, u" | ");
+    QStringList lines = exportedLines(*this, escapedMarkdown, u" | ");
     lines.insert(1, QStringList(std::ssize(columns), u"---"_s).join(u" | "));
     return u"| %1 |\n"_s.arg(lines.join(u" |\n| "));
 }

@@ -21,7 +21,7 @@ std::string withTextEverywhere(ReportWriter &writer, const QString &text)
     writer.paragraph({text, text});
     writer.figures({{text, {text, text}}});
     writer.list({text});
-    writer.instructions({{text, {}}});
+    writer.instructions({{text, {}}}, ReportWriter::Order::Numbered);
     writer.table({text}, {{{text, text}}});
     return writer.finished().toStdString();
 }
@@ -56,7 +56,7 @@ TEST(MarkdownWriter, TextMakesNoLinkColumnOrMention)
 TEST(MarkdownWriter, ACommandStaysInItsBlock)
 {
     MarkdownWriter writer;
-    writer.instructions({{u"Run this."_s, u"echo *\n```"_s}});
+    writer.instructions({{u"Run this."_s, u"echo *\n```"_s}}, ReportWriter::Order::Numbered);
     EXPECT_EQ(writer.finished().toStdString(), "1. Run this.\n\n       echo *\n       ```\n");
 }
 
