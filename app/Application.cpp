@@ -176,7 +176,8 @@ std::unique_ptr<BundleJob> Application::Private::makeBundle(ClusterKey key, cons
                                         BundleMeans{.clock = clock,
                                                     .history = history ? history->folder() : QString(),
                                                     .journals = journals::usualFolder(),
-                                                    .hosts = &hosts});
+                                                    .hosts = &hosts,
+                                                    .wording = words::wording()});
 }
 
 /// It is the only one that has no file.

@@ -4,9 +4,10 @@
 
 #include "diagnosis/ActivityRows.h"
 #include "diagnosis/Diagnosis.h"
-#include "diagnosis/ProblemWording.h"
+#include "diagnosis/ProblemOutline.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
+#include "document/TextWriter.h"
 #include "health/Healthy.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
@@ -62,50 +63,6 @@ QString targetLine(const ClusterState &state, const TargetState &target, qsizety
     return line + u'\n';
 }
 
-QString adviceLines(const std::vector<Step> &steps)
-{
-    QString text = u"\nWhat to do:\n"_s;
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-        const Step &step = steps[i];
-        text += u"  %1. "_s.arg(i + 1) + wrapped(step.text, u"     "_s).mid(5);
-        if (!step.results.isEmpty())
-            text += wrapped(step.results, u"     "_s);
-        if (!step.command.isEmpty())
-            text += u"       "_s + (step.host.isEmpty() ? u"here"_s : Wording::plain(step.host)) + u"$ "_s +
-                    step.command + u'\n';
-        if (!step.source.isEmpty())
-            text += u"       see "_s + step.source + u'\n';
-    }
-    return text;
-}
-
-QString labelled(const QString &label, const QString &text)
-{
-    const QString indent(13, u' ');
-    return QString(u"  "_s + label).leftJustified(indent.size()) + wrapped(text, indent).mid(indent.size());
-}
-
-QString storyLines(const ProblemStory &story, const QStringList &codes)
-{
-    static const QString results[] = {u"found"_s, u"checked"_s, u"unknown"_s};
-    const std::vector<ServerQuote> quotes = story.furtherQuotes();
-    QString text = quotes.empty() ? QString() : u"\nThe server says:\n"_s;
-    for (const ServerQuote &quote : quotes)
-        text += labelled(quote.count == 1 ? u"once"_s : u"%1 times"_s.arg(quote.count), quote.text);
-    text += story.evidence.empty() ? QString() : u"\nEvidence:\n"_s;
-    for (const ProblemCheck &check : story.evidence)
-        text += labelled(results[int(check.result)], check.text);
-    text += labelled(u"codes"_s, codes.join(u", "_s));
-    const std::optional<Code> cause = codeFromName(codes.value(0));
-    if (!story.changes.empty())
-        text += cause && familyOf(*cause) == Family::Consistency
-                    ? u"\nChanged shortly before (UTC):\n"_s
-                    : u"\nChanged shortly before (UTC; may be a coincidence):\n"_s;
-    for (const ChangeLine &change : story.changes)
-        text += labelled(change.at.toUTC().toString(u"HH:mm:ss"_s), change.text);
-    return story.advice.empty() ? text : QString(text + adviceLines(story.advice));
-}
-
 QString stateLine(State state, const QString &sentence, const Output &output)
 {
     return output.coloured(state, stateName(state).toUpper()) + u": "_s + Wording::plain(sentence, 2000) + u'\n';
@@ -122,35 +79,22 @@ QString problemLines(const ClusterState &state, const std::vector<Problem> &prob
         if (i > 0 && i <= MostInFull)
             text += u'\n';
         text += stateLine(stateOf(problems[i].severity), story.sentence, output);
+        const QString impact = i == 0 ? userImpactOf(state).text : QString();
         if (i == 0)
-            text += userImpactOf(state).text + u'\n';
-        if (i >= MostInFull) {
-            text += labelled(u"codes"_s, problems[i].codes().join(u", "_s));
-            continue;
+            text += impact + u'\n';
+        if (i < MostInFull) {
+            std::erase_if(story.advice, [&advised](const Step &step) { return std::ranges::count(advised, step) > 0; });
+            advised.insert(advised.end(), story.advice.begin(), story.advice.end());
+            TextWriter out({.afterHeading = u":"_s});
+            outlineOf(story, {.shown = {story.sentence, impact}}).write(out);
+            text += out.finished() + u'\n';
         }
-        std::erase_if(story.advice, [&advised](const Step &step) { return std::ranges::count(advised, step) > 0; });
-        advised.insert(advised.end(), story.advice.begin(), story.advice.end());
-        text += storyLines(story, problems[i].codes());
+        text += wrapped(problems[i].codes().join(u", "_s), QString(13, u' '), 100, u"  codes      "_s);
     }
     return text;
 }
 
 } // namespace
-
-QString wrapped(const QString &text, const QString &indent, qsizetype width)
-{
-    QString result;
-    QString line = indent;
-    const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
-    for (const QString &word : words) {
-        if (line.size() > indent.size() && line.size() + word.size() >= width) {
-            result += line.chopped(1) + u'\n';
-            line = indent;
-        }
-        line += word + u' ';
-    }
-    return result + line.chopped(1) + u'\n';
-}
 
 QString plainReport(const ClusterState &newest, const Output &output)
 {

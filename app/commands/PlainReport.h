@@ -13,7 +13,4 @@ namespace rollcall {
 /// only if `output` has colour; text from nodes is sanitized.
 QString plainReport(const ClusterState &state, const Output &output);
 
-/// Wraps text for a terminal, with the same indentation on every line.
-QString wrapped(const QString &text, const QString &indent, qsizetype width = 100);
-
 } // namespace rollcall

@@ -108,7 +108,7 @@ QStringList effectClauses(const Phrases &phrases, const Problem &problem)
 
 qsizetype longestHeadline(const Wording &wording)
 {
-    return wording.stateWord(State::Unknown) == "unknown"_L1 ? 90 : 120; // translations run longer
+    return isEnglish(wording) ? 90 : 120; // translations run longer
 }
 
 /// What users cannot do, and why. Empty if no activity suffers, or the two halves do not fit.
@@ -153,6 +153,20 @@ QString headlineWithLoss(const Phrases &phrases, const Problem &problem, qsizety
 }
 
 } // namespace
+
+bool isEnglish(const Wording &wording)
+{
+    return wording.stateWord(State::Unknown) == "unknown"_L1;
+}
+
+bool isSaidIn(const QString &text, const QString &sentence)
+{
+    QStringView clause(sentence);
+    while (clause.endsWith(u'.') || clause.endsWith(u'。'))
+        clause.chop(1);
+    // Within another sentence, it may begin with a lower-case letter.
+    return !clause.isEmpty() && text.contains(clause, Qt::CaseInsensitive);
+}
 
 QString asHeadline(const QString &sentence, qsizetype longest)
 {
@@ -227,16 +241,6 @@ QString headlineOf(const ClusterState &state, const Wording &wording)
     return verdict.size() <= longestHeadline(wording) ? verdict : asHeadline(verdict, longestHeadline(wording));
 }
 
-std::vector<ServerQuote> ProblemStory::furtherQuotes() const
-{
-    QString said = sentence;
-    for (const ProblemCheck &check : evidence)
-        said += check.text;
-    std::vector<ServerQuote> further = quotes;
-    std::erase_if(further, [&said](const ServerQuote &each) { return said.contains(each.text, Qt::CaseInsensitive); });
-    return further;
-}
-
 ProblemStory storyOf(const ClusterState &state, const Problem &problem, const Wording &wording)
 {
     const Phrases phrases(wording.language(), state.file.get());
@@ -259,13 +263,14 @@ ProblemStory storyOf(const ClusterState &state, const Problem &problem, const Wo
     std::ranges::stable_sort(all, {}, &ProblemCheck::result);
     QString said = story.sentence;
     for (ProblemCheck &check : all) {
-        if (check.text.isEmpty() || said.contains(check.text.chopped(1), Qt::CaseInsensitive))
+        if (check.text.isEmpty() || isSaidIn(said, check.text))
             continue;
         said += check.text;
         story.evidence.push_back(std::move(check));
     }
     story.quotes = quotesOf(state, problem);
     story.changes = changeLines(problem.changes, wording);
+    story.needsChange = familyOf(problem.cause().code) == Family::Consistency;
     story.advice = adviceFor(state, problem, wording);
     return story;
 }

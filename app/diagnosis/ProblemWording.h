@@ -8,7 +8,7 @@
 
 namespace rollcall {
 
-/// A problem as people read it. No part repeats another, except that the headline shortens the sentence.
+/// All that is known of a problem, in words. People get it as a ProblemOutline.
 struct ProblemStory
 {
     QString headline;                   ///< one clause without a full stop; in English at most 90 characters
@@ -17,15 +17,15 @@ struct ProblemStory
     std::vector<ChangeLine> changes;
     std::vector<Step> advice;
     std::vector<ServerQuote> quotes;
-
-    /// Those that neither the sentence nor the evidence gives.
-    std::vector<ServerQuote> furtherQuotes() const;
+    bool needsChange = false; ///< nodes come to differ only through a change, so those before are no coincidence
 };
 
 ProblemStory storyOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});
 QString headlineOf(const ClusterFile &file, const Problem &problem, const Wording &wording = {});
 /// That of the worst problem of the stable state; without one, the verdict.
 QString headlineOf(const ClusterState &state, const Wording &wording = {});
+bool isEnglish(const Wording &wording);
+bool isSaidIn(const QString &text, const QString &sentence);
 /// Cuts a sentence where a part of it ends, or else with an ellipsis.
 QString asHeadline(const QString &sentence, qsizetype longest = 90);
 

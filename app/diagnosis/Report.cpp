@@ -163,6 +163,7 @@ QJsonArray stepsJson(const std::vector<Step> &steps)
     for (const Step &step : steps) {
         const QString text = step.results.isEmpty() ? step.text : QString(step.text + u' ' + step.results);
         result.append(QJsonObject{{u"text"_s, text},
+                                  {u"results"_s, orNull(step.results)},
                                   {u"command"_s, orNull(step.command)},
                                   {u"host"_s, orNull(step.host)},
                                   {u"source"_s, orNull(step.source)}});
@@ -273,12 +274,17 @@ ProblemStory storyFrom(const QJsonObject &problem)
     for (const QJsonValue change : problem["changes"_L1].toArray())
         story.changes.push_back(
             {QDateTime::fromString(change["at"_L1].toString(), Qt::ISODateWithMs), textOf(change["text"_L1])});
-    for (const QJsonValue step : problem["advice"_L1].toArray())
-        story.advice.push_back({textOf(step["text"_L1]),
-                                {},
-                                textOf(step["command"_L1]),
-                                textOf(step["host"_L1]),
-                                textOf(step["source"_L1])});
+    for (const QJsonValue step : problem["advice"_L1].toArray()) {
+        const QString text = textOf(step["text"_L1]); // ends with the results
+        const QString results = text.endsWith(textOf(step["results"_L1])) ? textOf(step["results"_L1]) : QString();
+        QStringList command = step["command"_L1].toString().split(u'\n');
+        for (QString &line : command)
+            line = Wording::plain(line, 2000);
+        story.advice.push_back({text.chopped(results.size()).trimmed(), results, command.join(u'\n'),
+                                textOf(step["host"_L1]), textOf(step["source"_L1])});
+    }
+    const std::optional<Code> code = codeFromName(problem["code"_L1].toString());
+    story.needsChange = code && familyOf(*code) == Family::Consistency;
     return story;
 }
 

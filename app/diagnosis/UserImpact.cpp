@@ -327,10 +327,8 @@ private:
         QString clause = activityLoss(m_phrases, loss);
         if (isOfActivity(loss.code)) {
             const FindingText text(m_phrases, loss, loss.targets, 3);
-            if (!text.has(u"shared"))
-                clause = text.say({QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")}, {{"loss", clause}});
             clause = text.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
-                              {{"clause", clause}, {"why", activityFigures(text)}});
+                              {{"clause", activityLossOnNodes(text)}, {"why", activityFigures(text)}});
         }
         return {isOutageOfUsers(loss) ? ImpactLevel::Outage : ImpactLevel::Degraded, share(),
                 m_phrases.sentence({clause})};

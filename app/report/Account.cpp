@@ -156,14 +156,14 @@ private:
         const Problem *problem = diagnosis ? problemOf(m_incident, *present->file, *diagnosis) : nullptr;
         ProblemStory story = problem ? storyOf(*present, *problem, m_wording) : storyFrom(m_incident.problem);
         const QString cause = problem ? story.sentence : incidentSentence(m_incident, m_wording);
-        m_account.cause =
+        story.sentence =
             m_case.isOngoing()
                 ? cause
                 : m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Last reported as: “{finding}”")}, {{"finding", cause}});
-        if (problem)
-            m_account.advice = story.advice;
-        else if (const auto finding = diagnosis ? findingOf(*present->file, m_incident) : std::nullopt)
-            m_account.advice = m_wording.advice(*present->file, *finding);
+        if (const auto finding = diagnosis && !problem ? findingOf(*present->file, m_incident) : std::nullopt)
+            story.advice = m_wording.advice(*present->file, *finding);
+        else if (!m_case.isOngoing() || (!problem && !isEnglish(m_wording)))
+            story.advice.clear();
         if (!problem && !isEnglish(m_wording)) {
             if (!story.evidence.empty())
                 story.evidence = {{ProblemCheck::Result::RuledOut,
@@ -171,17 +171,9 @@ private:
                                        "Wording", "The report lists the checks of that time, in English.")})}};
             story.changes = changeLines(m_incident.changes, m_wording);
         }
-        story.sentence = cause;
-        for (const ServerQuote &quote : story.furtherQuotes())
-            m_account.checks.push_back(
-                {ProblemCheck::Result::Found,
-                 m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The server says: “{words}” ({count}×)")},
-                               {{"words", quote.text}, {"count", m_phrases.figure(double(quote.count))}})});
-        std::ranges::copy_if(story.evidence, std::back_inserter(m_account.checks), [&cause](const ProblemCheck &check) {
-            return !cause.contains(check.text.left(check.text.size() - 1), Qt::CaseInsensitive);
-        });
-        for (const ChangeLine &change : story.changes)
+        for (const ChangeLine &change : std::exchange(story.changes, {}))
             (change.at <= m_case.begin() ? m_account.changes : m_account.timeline).push_back(change);
+        m_account.story = std::move(story);
     }
 
     /// Quotes each as it was first reported. Where that was not stored, the line says so.

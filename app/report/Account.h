@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "diagnosis/ProblemWording.h"
+#include "diagnosis/ProblemOutline.h"
 #include "report/AccountRow.h"
 #include "report/IncidentCase.h"
 
@@ -19,9 +19,7 @@ struct Account
 
     AccountRow row;
     std::vector<Figure> figures = {};
-    QString cause = {};
-    std::vector<ProblemCheck> checks = {}; ///< none repeats the cause
-    std::vector<Step> advice = {};
+    ProblemStory story = {};               ///< without its changes
     std::vector<ChangeLine> changes = {};  ///< shortly before it began
     std::vector<ChangeLine> timeline = {}; ///< oldest first
 };

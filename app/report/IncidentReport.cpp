@@ -96,7 +96,6 @@ public:
         impact();
         otherProblems();
         cause();
-        advice();
         charts();
         changes();
         m_out.heading(u"Timeline"_s);
@@ -199,32 +198,16 @@ private:
 
     void cause()
     {
-        m_out.heading(u"Cause and evidence"_s);
-        m_out.paragraph({m_account.cause});
-        std::vector<ReportWriter::Row> rows;
-        for (const ProblemCheck &check : m_account.checks) {
-            if (check.result == ProblemCheck::Result::Found)
-                rows.push_back({{u"Found"_s, u"warning"_s}, {check.text}});
-            else if (check.result == ProblemCheck::Result::RuledOut)
-                rows.push_back({{u"Ruled\u00a0out"_s, u"ok"_s}, {check.text}});
-        }
-        m_out.table({u"Result"_s, m_case.isOngoing() ? u"Check"_s : u"Check at the time"_s}, rows);
-        m_out.paragraph({u"Finding: %1"_s.arg(codeName(m_incident.code)), u"label"_s});
-    }
-
-    void advice()
-    {
-        // Not from the story, which joins the lines of a command.
-        std::vector<ReportWriter::Instruction> steps;
-        for (const QJsonValue step : m_incident.problem[u"advice"].toArray()) {
-            steps.push_back({step[u"text"].toString(), step[u"command"].toString()});
-            if (const QString host = step[u"host"].toString(); !host.isEmpty() && !steps.back().command.isEmpty())
-                steps.back().text += u" On %1:"_s.arg(host);
-        }
-        if (steps.empty() || !m_case.isOngoing())
-            return;
-        m_out.heading(u"What to do"_s);
-        m_out.instructions(steps);
+        ProblemOutline outline = outlineOf(m_account.story, {{m_account.row.title}});
+        // These have a section of their own.
+        std::erase_if(outline.lines, [](const auto &line) { return line.kind == ProblemOutline::Kind::Unknown; });
+        if (!outline.only(ProblemOutline::Kind::Cause).empty())
+            m_out.heading(u"Cause"_s);
+        outline.write(m_out);
+        const bool hasPastChecks = !m_case.isOngoing() && !m_account.story.evidence.empty();
+        m_out.paragraph({(hasPastChecks ? u"Checked while it lasted. Finding: %1"_s : u"Finding: %1"_s)
+                             .arg(codeName(m_incident.code)),
+                         u"label"_s});
     }
 
     void changes()
@@ -285,7 +268,7 @@ private:
     void notChecked()
     {
         QStringList gaps;
-        for (const ProblemCheck &check : m_account.checks) {
+        for (const ProblemCheck &check : m_account.story.evidence) {
             if (check.result == ProblemCheck::Result::Unknown)
                 gaps << check.text;
         }

@@ -174,11 +174,6 @@ QString pastLoss(const Phrases &phrases, const Finding &loss)
 
 } // namespace
 
-bool isEnglish(const Wording &wording)
-{
-    return wording.stateWord(State::Unknown) == "unknown"_L1;
-}
-
 QString incidentSentence(const Incident &incident, const Wording &wording,
                          const std::optional<IncidentSighting> &sighting)
 {

@@ -7,9 +7,6 @@
 
 namespace rollcall {
 
-/// Whether stored texts, which are English, suit this reader.
-bool isEnglish(const Wording &wording);
-
 /// Its finding as a sentence, as last seen or at `sighting`. Needs no cluster file, so its nodes may be gone.
 QString incidentSentence(const Incident &incident, const Wording &wording,
                          const std::optional<IncidentSighting> &sighting = {});

@@ -228,7 +228,9 @@ void CollectJob::complete()
     }
     addStateGaps(*state, *m_staging, m_gaps);
     m_background = runInBackground<ReadingAids>(
-        [staging = m_staging, most = m_options.mostBytes] { return addReadingAids(*staging, most); },
+        [staging = m_staging, most = m_options.mostBytes, wording = m_means.wording] {
+            return addReadingAids(*staging, most, wording);
+        },
         [this](ReadingAids &&aids) {
             if (const QString fault = m_staging->fault(); !fault.isEmpty()) {
                 fail({u"bundle.unwritable"_s,

@@ -28,6 +28,7 @@ struct BundleMeans
     HostAccess *hosts = nullptr;
     /// Observes the watch, if that makes a single round; must outlive the job.
     const RecordedRound *round = nullptr;
+    Wording wording = {}; ///< of the job's problems
 };
 
 /// Makes a bundle of one cluster. All parts are collected at the same time; then the files are judged.

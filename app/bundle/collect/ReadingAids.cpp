@@ -57,7 +57,7 @@ qint64 manifestSize(const Staging &staging)
 
 } // namespace
 
-ReadingAids addReadingAids(Staging &staging, qint64 mostBytes)
+ReadingAids addReadingAids(Staging &staging, qint64 mostBytes, const Wording &wording)
 {
     addConfigDifferences(staging);
     BundleJudgement judgement;
@@ -75,6 +75,8 @@ ReadingAids addReadingAids(Staging &staging, qint64 mostBytes)
             break;
         reserve = (page.size() + readme.size()) * 5 / 4;
     }
+    if (ReadProgress progress; !isEnglish(wording))
+        judgement = judgeContent(staging, progress, wording);
     staging.addDerived(describe(u"findings.html"_s), page);
     staging.addDerived(describe(u"README.txt"_s), readme);
     return {judgement.problems, suspiciousFiles(staging, false), judgement.logs};

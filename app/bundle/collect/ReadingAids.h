@@ -17,7 +17,7 @@ struct ReadingAids
 
 /// Adds what helps a reader who has only the archive: the differences between the configurations, the findings, and
 /// where to begin. Shortens the files so that everything fits into `mostBytes`. Reads all files, so call it on a worker
-/// thread.
-ReadingAids addReadingAids(Staging &staging, qint64 mostBytes);
+/// thread. The files are in English, and the returned problems in the reader's `wording`.
+ReadingAids addReadingAids(Staging &staging, qint64 mostBytes, const Wording &wording = {});
 
 } // namespace rollcall

@@ -149,8 +149,11 @@ AccessJudgement judgeAccessLogs(const BundleContent &content, const BundleFacts 
         const auto pathAt = [&paths](qint64 at) { return paths.lower_bound(at)->second; };
         if (runs.hasOnlyErrors()) {
             std::ranges::move(runs.judged(pathAt, end), std::back_inserter(all));
-            notes << u"%1 has next to no successes, so it may hold only errors; only its server errors were judged"_s
-                         .arg(pathAt(end));
+            notes << facts.phrases().say(
+                {QT_TRANSLATE_NOOP(
+                    "Wording",
+                    "{file} has next to no successes, so it may hold only errors; only its server errors were judged")},
+                {{"file", pathAt(end)}});
             continue;
         }
         for (const AccessEpisode &episode : judgeAccessLog(tally.take()))

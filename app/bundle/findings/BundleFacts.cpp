@@ -76,7 +76,7 @@ qint64 memoryOf(const QMap<QString, QString> &values)
 class Reader
 {
 public:
-    explicit Reader(const BundleContent &content) : m_content(content) {}
+    Reader(const BundleContent &content, const Wording &wording) : m_content(content) { m_facts.wording = wording; }
 
     BundleFacts read(ReadProgress &progress)
     {
@@ -273,13 +273,17 @@ private:
         }
         if (!saved.version.isEmpty()) {
             nodeOf(owner).version = saved.version;
-            m_facts.notes.append(u"%1 shows version %2; its metrics were not judged"_s.arg(file.path, saved.version));
+            m_facts.notes.append(m_facts.phrases().say(
+                {QT_TRANSLATE_NOOP("Wording", "{file} shows version {version}; its metrics were not judged")},
+                {{"file", file.path}, {"version", saved.version}}));
         } else if (const FileSettings read =
                        readSettingsFile(*saved.format, contentOf(m_content, file.path), m_redaction);
                    read.isRead) {
             owner = nodeOf(owner).file.isRead ? file.path : owner;
             keepSettings(file, owner, read);
-            m_facts.notes.append(u"settings read from %1: %2"_s.arg(file.path, QString::number(read.values.size())));
+            m_facts.notes.append(
+                m_facts.phrases().say({QT_TRANSLATE_NOOP("Wording", "settings read from {file}: {count}")},
+                                      {{"file", file.path}, {"count", QString::number(read.values.size())}}));
         } else {
             m_facts.unread.append(file.path + u": "_s + read.reason);
             return true;
@@ -292,7 +296,7 @@ private:
     {
         nodeOf(owner).file = settings;
         m_kept += file.size + 500 * settings.values.size();
-        if (const QString gap = settings.gap(Phrases(Wording().language(), nullptr)); !gap.isEmpty())
+        if (const QString gap = settings.gap(m_facts.phrases()); !gap.isEmpty())
             m_facts.notes.append(owner + u": "_s + gap);
     }
 
@@ -527,9 +531,9 @@ private:
 
 } // namespace
 
-BundleFacts readBundle(const BundleContent &content, ReadProgress &progress)
+BundleFacts readBundle(const BundleContent &content, ReadProgress &progress, const Wording &wording)
 {
-    return Reader(content).read(progress);
+    return Reader(content, wording).read(progress);
 }
 
 } // namespace rollcall

@@ -8,6 +8,7 @@
 #include "bundle/findings/FileProblems.h"
 #include "health/state/DatabaseFact.h"
 #include "health/state/FileSettings.h"
+#include "health/wording/Phrases.h"
 #include "host/Containers.h"
 #include "stacks/StackDump.h"
 
@@ -70,8 +71,10 @@ struct BundleFacts
     std::set<QString> notLogs;                 ///< paths of dumps and configurations
     std::multimap<qint64, QString> accessLogs; ///< paths, by the time of their first request
 
-    QDateTime at; ///< when the newest file was collected, or the newest line written
+    QDateTime at;    ///< when the newest file was collected, or the newest line written
+    Wording wording; ///< of all that is said about the files
 
+    Phrases phrases() const { return {wording.language(), &file}; }
     TargetId idOf(const NodeFacts &node) const { return TargetId{static_cast<int>(&node - nodes.data())}; }
     const NodeFacts &nodeOfLog(int index) const
     {
@@ -80,6 +83,6 @@ struct BundleFacts
 };
 
 /// Never fails: what cannot be read is unknown. Takes linear time.
-BundleFacts readBundle(const BundleContent &content, ReadProgress &progress);
+BundleFacts readBundle(const BundleContent &content, ReadProgress &progress, const Wording &wording = {});
 
 } // namespace rollcall

@@ -71,9 +71,8 @@ ProblemStory storyOfFindings(const std::vector<FileFinding> &findings, const QJs
 }
 
 /// The line that says why a part fails is often not the first one about it.
-void addReasonOfPart(const ClusterFile &file, const Problem &problem, FileProblem &told)
+void addReasonOfPart(const ClusterFile &file, const Wording &wording, const Problem &problem, FileProblem &told)
 {
-    const Wording wording;
     const Phrases phrases(wording.language(), &file);
     for (const FileFinding &finding : told.findings) {
         const QString cause = partCause(phrases, finding);
@@ -81,7 +80,7 @@ void addReasonOfPart(const ClusterFile &file, const Problem &problem, FileProble
             continue;
         if (problem.blamed.empty() || file.nodes.size() == 1)
             told.story.headline = asHeadline(phrases.sentence({cause}));
-        told.story.advice = storyFrom(toJson(file, finding)).advice;
+        told.story.advice = wording.advice(file, finding);
         return;
     }
 }
@@ -122,11 +121,14 @@ FileProblem toldProblem(const BundleFacts &facts, const Problem &problem, std::v
         if (told.cause().until.isValid())
             told.until = std::max(told.until, each.until);
     }
-    const QJsonObject reported = reportedProblem(facts, problem);
+    const QJsonObject stored = reportedProblem(facts, problem);
+    // Its checks and steps are English sentences. In another language, the findings speak for themselves.
+    const QJsonObject reported = isEnglish(facts.wording) ? stored : QJsonObject();
     told.isReported = !reported.isEmpty();
     told.story = storyOfFindings(told.findings, reported);
+    told.story.quotes = quotesFrom(stored[u"quotes"]);
     if (reported.isEmpty() && problem.part && !problem.part->settings.isEmpty())
-        addReasonOfPart(facts.reportedFile, problem, told);
+        addReasonOfPart(facts.reportedFile, facts.wording, problem, told);
     return told;
 }
 
@@ -158,6 +160,14 @@ void FileFinding::describe(const QJsonObject &printed)
     advice = storyFrom(printed).advice;
 }
 
+void FileFinding::translate(const ClusterFile &file, const Wording &wording)
+{
+    if (!hasCode || isEnglish(wording))
+        return;
+    message = wording.message(file, *this);
+    advice = wording.advice(file, *this);
+}
+
 bool FileFinding::isFailure() const
 {
     constexpr Codes Failures{Code::ComponentFailed, Code::ProbeFailed,    Code::PluginFailed, Code::GoroutinesWaiting,
@@ -171,21 +181,14 @@ FileProblem FileProblem::alone(const FileFinding &finding)
     return {{finding}, finding.severity, finding.since, finding.until, storyOfFindings({finding}, {}), {}};
 }
 
-QStringList FileProblem::details() const
+ProblemOutline FileProblem::outline() const
 {
-    QStringList all;
-    for (const ProblemCheck &check : story.evidence) {
-        if (check.result == ProblemCheck::Result::Found &&
-            !story.sentence.contains(QStringView(check.text).chopped(check.text.isEmpty() ? 0 : 1),
-                                     Qt::CaseInsensitive))
-            all << check.text;
-    }
-    for (const ServerQuote &quote : story.furtherQuotes()) {
-        // The sentence may have its own line without the first word.
-        if (cause().evidence[u"logged"] != quote.text || !story.sentence.contains(quote.text.section(u' ', 1)))
-            all << u"The server says, %1: %2"_s.arg(timesText(quote.count), quote.text);
-    }
-    return all;
+    ProblemStory told = story;
+    // The sentence may have its own line without the first word.
+    std::erase_if(told.quotes, [this](const ServerQuote &quote) {
+        return cause().evidence[u"logged"] == quote.text && story.sentence.contains(quote.text.section(u' ', 1));
+    });
+    return outlineOf(told, {.shown = {story.sentence}});
 }
 
 QStringList FileProblem::lines() const
@@ -239,7 +242,7 @@ std::vector<FileProblem> diagnoseFiles(const BundleFacts &facts, const LogJudgem
                 std::erase_if(told.story.quotes,
                               [&](const ServerQuote &each) { return other.evidence[u"logged"] == each.text; });
         }
-        if (const QString change = upgradeBefore(*facts.logs, logged, told); !change.isEmpty())
+        if (const QString change = upgradeBefore(facts, logged, told); !change.isEmpty())
             told.story.evidence.insert(told.story.evidence.begin(), {ProblemCheck::Result::Found, change});
         told.json = printedProblem(file, problem, told);
         problems.push_back(std::move(told));

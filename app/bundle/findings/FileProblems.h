@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "diagnosis/ProblemWording.h"
+#include "diagnosis/ProblemOutline.h"
 
 namespace rollcall {
 
@@ -26,6 +26,8 @@ struct FileFinding : Finding
     static FileFinding read(const ClusterFile &file, const QJsonObject &json);
     /// Sets `json` and the words.
     void describe(const QJsonObject &printed);
+    /// Words it anew, for a reader of another language. Only if it has a code.
+    void translate(const ClusterFile &file, const Wording &wording);
     QString name() const { return Wording::plain(json[u"code"].toString()); }
     bool is(Code other) const { return hasCode && code == other; }
     /// Whether something was seen to fail, rather than being a risk or a note.
@@ -45,8 +47,8 @@ struct FileProblem
 
     static FileProblem alone(const FileFinding &finding);
     const FileFinding &cause() const { return findings.front(); }
-    /// What its story adds to its sentence.
-    QStringList details() const;
+    /// Beyond its sentence.
+    ProblemOutline outline() const;
     /// Those of all its findings.
     QStringList lines() const;
     /// Of the first entry in the logs that shows it; -1: none.

@@ -38,11 +38,9 @@ void writeProblem(HtmlWriter &page, int number, const FileProblem &problem, cons
                                                                                 {problem.cause().nodes.join(u", "_s)},
                                                                                 {problem.cause().name()}});
     std::vector<HtmlWriter::Instruction> steps;
-    steps.reserve(problem.story.advice.size());
-    for (const Step &step : problem.story.advice)
-        steps.push_back({step.text, step.command.isEmpty() ? QString() : u"%1$ %2"_s.arg(step.host, step.command)});
-    page.list(problem.details());
-    page.instructions(steps);
+    std::ranges::transform(problem.story.advice, std::back_inserter(steps), instructionOf);
+    page.list(problem.outline().reasons());
+    page.instructions(steps, HtmlWriter::Order::Numbered);
     page.foldedCode(u"Evidence"_s, problem.lines().join(u"\n\n"_s));
     page.endCard();
 }

@@ -27,8 +27,8 @@ constexpr std::size_t MostEvents = 200; ///< in the timeline
 class Judge
 {
 public:
-    Judge(const BundleContent &content, ReadProgress &progress)
-        : m_facts(readBundle(content, progress)), m_access(judgeAccessLogs(content, m_facts, progress))
+    Judge(const BundleContent &content, ReadProgress &progress, const Wording &wording)
+        : m_facts(readBundle(content, progress, wording)), m_access(judgeAccessLogs(content, m_facts, progress))
     {}
 
     BundleJudgement judge()
@@ -55,7 +55,7 @@ public:
         for (const FileProblem &problem : m_result.problems) {
             const auto cause =
                 m_result.findings.insert(m_result.findings.end(), problem.findings.begin(), problem.findings.end());
-            cause->lines += problem.isReported ? problem.details() : QStringList();
+            cause->lines += problem.isReported ? problem.outline().reasons() : QStringList();
         }
         std::ranges::stable_sort(m_result.findings, std::greater(), &Finding::severity);
         finishTimeline();
@@ -88,7 +88,7 @@ public:
                 std::max(worstState(m_result.problems), m_facts.unread.isEmpty() ? State::Ok : State::Warning);
         if (m_result.state == State::Ok && m_facts.report.isEmpty() && m_coverage.isTooThin())
             m_result.state = State::Unknown;
-        m_result.atEnd = StateAtEnd::of(m_result, m_logged);
+        m_result.atEnd = StateAtEnd::of(m_result, m_logged, m_phrases);
         m_result.notes = m_coverage.notes();
         for (const QString &note : m_facts.notes + m_access.notes)
             m_result.notes.append(Wording::plain(note, 600));
@@ -117,13 +117,15 @@ private:
             finding.since = opened;
             finding.json.insert(u"since", opened.toUTC().toString(Qt::ISODateWithMs));
         }
+        finding.translate(m_facts.reportedFile, m_facts.wording);
         // The best hint of when a node died that nobody was watching.
         for (const NodeFacts &node : m_facts.nodes) {
             if (!finding.is(Code::NodeUnreachable) || storyOf(node).last == 0 || !finding.nodes.contains(node.name))
                 continue;
             const QDateTime at = logtime::utcOf(storyOf(node).last);
             const QString name = Wording::plain(node.name, 64);
-            finding.lines << u"The log of %1 ends at %2 UTC."_s.arg(name, reportTime(at));
+            finding.lines << m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The log of {node} ends at {time} UTC.")},
+                                           {{"node", name}, {"time", reportTime(at)}});
             addEvent({at, Severity::Info, u"The log of %1 ends."_s.arg(name), {{node.name, at, QDateTime()}}});
         }
         m_findings.push_back(std::move(finding));
@@ -217,14 +219,20 @@ private:
         QJsonObject json = toJson(m_facts.file, finding);
         if (const QJsonArray parts = reportedParts(m_facts.file, finding); !parts.isEmpty())
             json.insert(u"parts"_s, parts); // they are printed after the finding
-        if (finding.row < 0 && finding.evidence.contains(u"recovered"))
-            json.insert(u"message", u"Resolved: %1"_s.arg(json.value(u"message").toString()));
         finding.describe(json);
+        finding.translate(m_facts.file, m_facts.wording);
+        if (finding.row < 0 && finding.evidence.contains(u"recovered"))
+            finding.json.insert(u"message", finding.message = resolved(finding.message));
         for (QString &line : finding.lines) // a vendor's packet is not redacted
             line = Wording::plain(m_redaction.text(line), 2000);
         addEvent({finding.since, finding.severity, finding.message, spans});
         if (isNewest)
             m_findings.push_back(std::move(finding));
+    }
+
+    QString resolved(const QString &message) const
+    {
+        return m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Resolved: {finding}")}, {{"finding", message}});
     }
 
     void addIncidents()
@@ -357,8 +365,13 @@ private:
         const bool isCalm =
             std::ranges::all_of(m_facts.reported, [](const Finding &each) { return each.severity == Severity::Info; });
         m_result.verdict = Wording::plain(m_facts.report.value("verdict"_L1).toString(), 1000);
+        if (!isEnglish(m_facts.wording) && (isCalm || !m_result.problems.empty()))
+            m_result.verdict =
+                isCalm ? m_phrases.text(
+                             {QT_TRANSLATE_NOOP("Wording", "The checks found no problem when this was collected.")})
+                       : m_result.problems.front().story.sentence;
         m_result.summary = isCalm ? m_result.verdict : QString();
-        if (cause != all.end() && !isExplained)
+        if (cause != all.end() && !isExplained && !isSaidIn(m_result.verdict, cause->message))
             m_result.verdict += u' ' + cause->message;
         else if (isCalm && worstState(m_result.problems) != State::Ok)
             m_result.verdict += u' ' + all.front().message;
@@ -374,29 +387,32 @@ private:
         const auto isPast = [](const Finding &each) { return each.evidence.contains(u"quietMs"); };
         QString &summary = m_result.summary;
         if (m_result.nodes.empty()) {
-            summary = u"These files hold nothing that can be judged."_s;
+            summary = m_phrases.text({QT_TRANSLATE_NOOP("Wording", "These files hold nothing that can be judged.")});
         } else if (!isWell) {
             m_result.verdict = m_result.problems.front().story.sentence;
         } else if (isWhole && mended != m_findings.end() && mended->evidence.contains(u"recovered")) {
-            m_result.verdict = mended->row < 0 ? mended->message : u"Resolved: %1"_s.arg(mended->message);
+            m_result.verdict = mended->row < 0 ? mended->message : resolved(mended->message);
         } else if (isWhole && !m_coverage.isTooThin() && std::ranges::any_of(m_findings, isPast)) {
-            summary =
-                u"The problems in these files were last logged over a week before their end, apart from isolated or routine errors."_s;
+            summary = m_phrases.text(
+                {QT_TRANSLATE_NOOP("Wording", "The problems in these files were last logged over a week before their "
+                                              "end, apart from isolated or routine errors.")});
         } else if (isWhole || m_coverage.isTooThin()) {
             summary = m_coverage.quietVerdict(m_result.errors);
             m_result.summaryHasError = !m_coverage.isTooThin();
         } else {
-            summary = u"Some files were not read; the others show no problem."_s;
+            summary =
+                m_phrases.text({QT_TRANSLATE_NOOP("Wording", "Some files were not read; the others show no problem.")});
         }
         m_result.verdict += summary;
     }
 
     const Redaction m_redaction;
     const BundleFacts m_facts;
+    const Phrases m_phrases = m_facts.phrases();
     const AccessJudgement m_access;
     const LogCircumstances m_known = circumstancesOf(m_facts);
     const LogJudgement m_logged = judgeLog(*m_facts.logs, m_known);
-    const LogCoverage m_coverage{*m_facts.logs};
+    const LogCoverage m_coverage{*m_facts.logs, m_facts.wording};
     const NodeStory m_noStory = {};
     std::vector<FileFinding> m_findings;
     BundleJudgement m_result;
@@ -410,9 +426,9 @@ BundleJudgement judgeContent(const BundleContent &content)
     return judgeContent(content, progress);
 }
 
-BundleJudgement judgeContent(const BundleContent &content, ReadProgress &progress)
+BundleJudgement judgeContent(const BundleContent &content, ReadProgress &progress, const Wording &wording)
 {
-    return Judge(content, progress).judge();
+    return Judge(content, progress, wording).judge();
 }
 
 bool mayBeOlder(const FileProblem &problem, const BundleJudgement &judgement)

@@ -70,9 +70,10 @@ struct BundleJudgement
 };
 
 /// Judges a bundle, or a vendor's support packet, by its files alone: no network, no clock, no state. Never fails; what
-/// cannot be read is unknown. 50 MB of logs take about a second, so call it on a worker thread.
+/// cannot be read is unknown. 50 MB of logs take about a second, so call it on a worker thread. `wording` is for the
+/// window: the timeline, the impact and the reasons why a file was not read stay in English.
 BundleJudgement judgeContent(const BundleContent &content);
-BundleJudgement judgeContent(const BundleContent &content, ReadProgress &progress);
+BundleJudgement judgeContent(const BundleContent &content, ReadProgress &progress, const Wording &wording = {});
 /// Only the findings.
 inline std::vector<FileFinding> judgeBundle(const BundleContent &content)
 {

@@ -3,7 +3,6 @@
 #include "bundle/findings/LogCoverage.h"
 
 #include "base/PlainText.h"
-#include "bundle/findings/FileRules.h"
 #include "logs/LogPattern.h"
 #include "logs/LogQuotes.h"
 
@@ -16,7 +15,8 @@ static bool isErrorEntry(const LogEntry &entry)
     return entry.level >= LogLine::Level::Error || entry.status >= 500 || entry.axes.least != 0;
 }
 
-LogCoverage::LogCoverage(const LogIndex &index) : m_index(index), m_nodes(std::size_t(index.nodes.size()))
+LogCoverage::LogCoverage(const LogIndex &index, Wording wording)
+    : m_index(index), m_wording(std::move(wording)), m_nodes(std::size_t(index.nodes.size()))
 {
     for (std::size_t row = 0; row < index.size(); ++row) {
         const LogEntry &entry = index[row];
@@ -54,21 +54,32 @@ std::vector<ServerQuote> LogCoverage::frequentErrors() const
     return LogQuotes(m_index).between(0, 0, std::bind_front(&LogCoverage::isWorthQuoting, this));
 }
 
-QString errorLine(const ServerQuote &error)
+QString errorLine(const ServerQuote &error, const Wording &wording)
 {
-    return u"%1 (%2 on %3)"_s.arg(plainText(error.text, 300), timesText(error.count),
-                                  plainText(error.nodes.join(u", ")));
+    return Phrases(wording.language(), nullptr)
+        .say({error.count == 1 ? QT_TRANSLATE_NOOP("Wording", "{words} (once on {nodes})")
+                               : QT_TRANSLATE_NOOP("Wording", "{words} ({count} times on {nodes})")},
+             {{"words", plainText(error.text, 300)},
+              {"count", QString::number(error.count)},
+              {"nodes", plainText(error.nodes.join(u", "))}});
 }
 
 QString LogCoverage::errorVerdict(const std::vector<ServerQuote> &frequent) const
 {
-    const QString quote = frequent.empty() ? QString()
-                          : m_errors == 1  ? u": "_s + plainText(frequent.front().text, 300)
-                                           : u": "_s + errorLine(frequent.front());
-    if (m_errors <= 1)
-        return m_errors == 0 ? QString() : u"These files show only one isolated error%1."_s.arg(quote);
-    return u"These files have %1 %2 but prove no lasting failure%3."_s.arg(
-        QString::number(m_errors), m_hasWarnings ? u"errors or warnings"_s : u"errors"_s, quote);
+    if (m_errors == 0)
+        return {};
+    QString clause = phrases().say(
+        {m_errors == 1 ? QT_TRANSLATE_NOOP("Wording", "these files show only one isolated error")
+         : m_hasWarnings
+             ? QT_TRANSLATE_NOOP("Wording", "these files have {count} errors or warnings but prove no lasting failure")
+             : QT_TRANSLATE_NOOP("Wording", "these files have {count} errors but prove no lasting failure")},
+        {{"count", QString::number(m_errors)}});
+    if (!frequent.empty())
+        clause = phrases().say(
+            {QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
+            {{"clause", clause},
+             {"why", m_errors == 1 ? plainText(frequent.front().text, 300) : errorLine(frequent.front(), m_wording)}});
+    return phrases().sentence({clause});
 }
 
 bool LogCoverage::isTooThin() const
@@ -81,31 +92,44 @@ QStringList LogCoverage::notes() const
 {
     QStringList all;
     if (m_example)
-        all.append(u"%1 of %2 log entries %3 not understood; see %4:%5"_s.arg(
-            QString::number(m_all.others), QString::number(m_index.size()), m_all.others == 1 ? u"was"_s : u"were"_s,
-            m_index.files[m_index[*m_example].file], QString::number(m_index[*m_example].line)));
+        all.append(phrases().say(
+            {m_all.others == 1
+                 ? QT_TRANSLATE_NOOP("Wording", "1 of {total} log entries was not understood; see {place}")
+                 : QT_TRANSLATE_NOOP("Wording", "{count} of {total} log entries were not understood; see {place}")},
+            {{"count", QString::number(m_all.others)},
+             {"total", QString::number(m_index.size())},
+             {"place",
+              u"%1:%2"_s.arg(m_index.files[m_index[*m_example].file], QString::number(m_index[*m_example].line))}}));
     if (const QStringList files = m_index.filesWithoutZone(); !files.isEmpty())
-        all.append(u"UTC is assumed for the times without a zone in %1"_s.arg(plainText(files.join(u", "), 300)));
+        all.append(
+            phrases().say({QT_TRANSLATE_NOOP("Wording", "UTC is assumed for the times without a zone in {files}")},
+                          {{"files", plainText(files.join(u", "), 300)}}));
     return all;
 }
 
 QString LogCoverage::quietVerdict(const std::vector<ServerQuote> &frequent) const
 {
     const QString errors = errorVerdict(frequent);
-    QString gap = m_all.others == 1 ? u"1 log entry was not understood"_s
-                                    : u"%1 log entries were not understood"_s.arg(m_all.others);
+    const Phrases words = phrases();
+    QString gap =
+        words.say({m_all.others == 1 ? QT_TRANSLATE_NOOP("Wording", "1 log entry was not understood")
+                                     : QT_TRANSLATE_NOOP("Wording", "{count} log entries were not understood")},
+                  {{"count", QString::number(m_all.others)}});
     if (m_all.failures > 0)
-        gap += u" (%1 with signs of a failure)"_s.arg(m_all.failures);
+        gap = words.say({QT_TRANSLATE_NOOP("Wording", "{clause} ({count} with signs of a failure)")},
+                        {{"clause", gap}, {"count", QString::number(m_all.failures)}});
     if (isTooThin())
-        return u"These files cannot be judged: %1."_s.arg(gap);
+        return words.say({QT_TRANSLATE_NOOP("Wording", "These files cannot be judged: {why}.")}, {{"why", gap}});
     // A garbled line may hold a user's post.
     if (const LogLine line = m_example ? LogTexts(m_index).line(*m_example) : LogLine();
         errors.isEmpty() && m_all.failures > 0 && !line.isGarbled)
-        return u"%1: %2."_s.arg(gap, plainText(logSummary(line), 300));
+        return words.sentence({words.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
+                                         {{"clause", gap}, {"why", plainText(logSummary(line), 300)}})});
     if (errors.isEmpty())
-        return m_all.others == 0 ? u"These files show nothing wrong."_s
-                                 : u"%1; the others show nothing wrong."_s.arg(gap);
-    return m_all.others == 0 ? errors : u"%1 %2."_s.arg(errors, gap);
+        return words.say({m_all.others == 0 ? QT_TRANSLATE_NOOP("Wording", "These files show nothing wrong.")
+                                            : QT_TRANSLATE_NOOP("Wording", "{clause}; the others show nothing wrong.")},
+                         {{"clause", gap}});
+    return m_all.others == 0 ? errors : QString(errors + u' ' + words.sentence({gap}));
 }
 
 } // namespace rollcall

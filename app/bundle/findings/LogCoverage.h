@@ -3,6 +3,7 @@
 #pragma once
 
 #include "health/state/ServerQuote.h"
+#include "health/wording/Phrases.h"
 #include "logs/LogIndex.h"
 
 namespace rollcall {
@@ -11,11 +12,11 @@ namespace rollcall {
 class LogCoverage
 {
 public:
-    explicit LogCoverage(const LogIndex &index);
+    explicit LogCoverage(const LogIndex &index, Wording wording = {});
 
     /// So little was understood that finding nothing means nothing.
     bool isTooThin() const;
-    /// What was not understood and what was assumed, as clauses in English.
+    /// What was not understood and what was assumed, as clauses.
     QStringList notes() const;
     /// The largest groups of errors and frequent warnings.
     std::vector<ServerQuote> frequentErrors() const;
@@ -35,7 +36,10 @@ private:
     bool isWorthQuoting(const LogEntry &entry) const;
     QString errorVerdict(const std::vector<ServerQuote> &frequent) const;
 
+    Phrases phrases() const { return {m_wording.language(), nullptr}; }
+
     const LogIndex &m_index;
+    Wording m_wording;
     std::map<quint32, int> m_warnings; ///< by pattern
     qint64 m_errors = 0;
     bool m_hasWarnings = false;
@@ -45,6 +49,6 @@ private:
 };
 
 /// `… (3 times on app1)`.
-QString errorLine(const ServerQuote &error);
+QString errorLine(const ServerQuote &error, const Wording &wording);
 
 } // namespace rollcall

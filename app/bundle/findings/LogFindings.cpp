@@ -124,8 +124,9 @@ std::vector<FileFinding> hungStops(const BundleFacts &facts, const LogJudgement 
     return all;
 }
 
-QString upgradeBefore(const LogIndex &logs, const LogJudgement &logged, const FileProblem &problem)
+QString upgradeBefore(const BundleFacts &facts, const LogJudgement &logged, const FileProblem &problem)
 {
+    const LogIndex &logs = *facts.logs;
     const auto has = [&problem](QStringView key) {
         return std::ranges::any_of(problem.findings,
                                    [key](const Finding &each) { return each.evidence.contains(key); });
@@ -143,9 +144,10 @@ QString upgradeBefore(const LogIndex &logs, const LogJudgement &logged, const Fi
             LogFinding there{.all = {*start}, .nodes = {{logs[*start].node, {*start, began}}}};
             addVersionChange(logs, process, {}, texts, there);
             if (!there.evidence.isEmpty())
-                return u"It began when the version changed from %1 to %2."_s.arg(
-                    there.evidence.value(u"versionBefore").toString(),
-                    there.evidence.value(u"versionAfter").toString());
+                return facts.phrases().say(
+                    {QT_TRANSLATE_NOOP("Wording", "It began when the version changed from {before} to {after}.")},
+                    {{"before", there.evidence.value(u"versionBefore").toString()},
+                     {"after", there.evidence.value(u"versionAfter").toString()}});
         }
     }
     return {};

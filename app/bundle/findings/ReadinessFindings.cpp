@@ -67,7 +67,8 @@ void addProof(const BundleFacts &facts, const Check &check, QJsonObject &json)
         if (const auto [node, since] = holderOf(*facts.logs, proof[u"field"].toString());
             since != 0 && json.value(u"nodes").toArray().contains(node)) {
             json.insert(u"severity", severityName(Severity::Critical));
-            json.insert(u"message", proof[u"message"].toString().replace(u"{node}"_s, Wording::plain(node, 64)));
+            json.insert(u"message", facts.phrases().say({proof[u"text"].toString().toUtf8().constData()},
+                                                        {{"node", Wording::plain(node, 64)}}));
             json.insert(u"since", logtime::textOf(since));
         }
     }
@@ -120,7 +121,7 @@ std::vector<FileFinding> judgeReadiness(const BundleFacts &facts)
             return node.settings.value(u"ClusterSettings.Enable"_s) == "true"_L1;
         });
     std::vector<FileFinding> failed;
-    for (const Check &check : auditCluster(stateOf(facts), facts.hosts)) {
+    for (const Check &check : auditCluster(stateOf(facts), facts.hosts, facts.wording)) {
         const bool isBad = check.result == Check::Result::Warn || check.result == Check::Result::Fail;
         const bool isOfCluster = (check.id.startsWith("cluster."_L1) && !check.evidence.contains(u"values")) ||
                                  check.id == "data.shared_files"_L1;

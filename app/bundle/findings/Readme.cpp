@@ -6,7 +6,7 @@
 #include "bundle/findings/LogCoverage.h"
 #include "bundle/findings/LooseFiles.h"
 #include "diagnosis/ActivityRows.h"
-#include "document/ReportWriter.h"
+#include "document/TextWriter.h"
 
 #include <array>
 #include <map>
@@ -17,30 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype Width = 100;
-
-/// Broken between words; following lines are indented.
-QString wrapped(const QString &text, const QString &first = {}, const QString &others = {})
-{
-    QString result = first;
-    qsizetype column = first.size();
-    bool isFirst = true;
-    for (const QString &word : text.split(u' ', Qt::SkipEmptyParts)) {
-        if (!isFirst && column + 1 + word.size() > Width) {
-            result += u'\n' + others;
-            column = others.size();
-            isFirst = true;
-        }
-        if (!isFirst) {
-            result += u' ';
-            ++column;
-        }
-        result += word;
-        column += word.size();
-        isFirst = false;
-    }
-    return result + u'\n';
-}
+constexpr qsizetype Width = 101;
 
 QString periodOf(const FileProblem &problem, const BundleJudgement &judgement)
 {
@@ -95,18 +72,21 @@ QString problemText(const FileProblem &problem, const BundleJudgement &judgement
 {
     // Not wrapped: this is the line that everybody reads and searches for.
     QString text = u"[%1] %2\n"_s.arg(severityName(problem.severity), problem.story.sentence);
-    for (const QString &detail : problem.details())
-        text += wrapped(detail, u"   "_s, u"     "_s);
+    const ProblemOutline outline = problem.outline();
+    for (const QString &reason : outline.reasons())
+        text += wrapped(reason, u"     "_s, Width, u"   "_s);
     if (const QString seen = seenText(problem, judgement); !seen.isEmpty())
         text += u"   Seen %1\n"_s.arg(seen);
     for (const FileFinding &finding : problem.findings) {
         if (finding.row >= 0)
             text += u"   Evidence: %1\n"_s.arg(finding.lines.value(0));
     }
-    if (const std::vector<Step> &steps = problem.story.advice; !steps.empty()) {
-        text += wrapped(u"Next: "_s + steps.front().text, u"   "_s, u"   "_s);
-        if (!steps.front().command.isEmpty())
-            text += u"     %1$ %2\n"_s.arg(steps.front().host, steps.front().command);
+    if (const auto steps = outline.only(ProblemOutline::Kind::Step); !steps.empty()) {
+        text += wrapped(steps.front().sentence(), u"   "_s, Width);
+        if (const QString command = promptedCommand(steps.front().step); !command.isEmpty())
+            text += u"     %1\n"_s.arg(command);
+        for (const QString &result : resultLines(steps.front().step))
+            text += wrapped(result, u"     "_s, Width, u"   - "_s);
     }
     return text;
 }
@@ -136,7 +116,7 @@ QString contentText(const std::vector<BundleFile> &files)
     };
     const auto line = [&textOf](const QString &path, const QString &name) {
         const QString text = textOf(name);
-        return text.isEmpty() ? u"  %1\n"_s.arg(path) : wrapped(text, u"  %1: "_s.arg(path), u"    "_s);
+        return text.isEmpty() ? u"  %1\n"_s.arg(path) : wrapped(text, u"    "_s, Width, u"  %1: "_s.arg(path));
     };
     QString text;
     constexpr qsizetype Most = 40;
@@ -162,7 +142,7 @@ QString missingText(const std::vector<BundleFile> &files)
     }
     QString text;
     for (const auto &[key, names] : groups)
-        text += wrapped(names.join(u", "_s) + u": "_s + key.second, u"  "_s, u"    "_s);
+        text += wrapped(names.join(u", "_s) + u": "_s + key.second, u"    "_s, Width, u"  "_s);
     return text.isEmpty() ? u"  Nothing.\n"_s : text;
 }
 
@@ -174,17 +154,21 @@ QString redactionText(const std::vector<BundleFile> &files, RedactionMode mode)
     QString text = wrapped(
         u"The tokens, passwords and keys that Rollcall uses for this cluster were removed, and all files were "
         "then searched for them in the usual encodings. Whatever else looks like a secret was replaced, too: %1 places "
-        "in all. Equal marks stand for equal secrets."_s.arg(hidden));
+        "in all. Equal marks stand for equal secrets."_s.arg(hidden),
+        {});
     text += wrapped(u"In a Mattermost configuration, only texts of settings that are known to be plain are readable, "
-                    "and the scheme, host and port of URLs."_s);
+                    "and the scheme, host and port of URLs."_s,
+                    {});
     text += wrapped(u"Not guaranteed: a secret with fewer than eight characters is only hidden where it is the whole "
                     "value of a key that means a secret, and one that Rollcall does not know and that looks like any "
-                    "other text may still be there."_s);
+                    "other text may still be there."_s,
+                    {});
     text += wrapped(
         mode == RedactionMode::Identities
             ? u"Names of users and hosts, e-mail and network addresses were replaced by pseudonyms, the "
               "same in all files. In logs, only fields known to be safe keep their values. The names of the nodes stay, and so may a name in a sentence."_s
-            : u"Names of users and hosts, e-mail and network addresses were not hidden."_s);
+            : u"Names of users and hosts, e-mail and network addresses were not hidden."_s,
+        {});
     return text;
 }
 
@@ -210,10 +194,11 @@ QStringList leadLines(const BundleJudgement &judgement)
     return lines;
 }
 
-QStringList errorLines(const BundleJudgement &judgement)
+QStringList errorLines(const BundleJudgement &judgement, const Wording &wording)
 {
     QStringList lines;
-    std::ranges::transform(judgement.errors, std::back_inserter(lines), errorLine);
+    for (const ServerQuote &error : judgement.errors)
+        lines << errorLine(error, wording);
     return lines.mid(judgement.summaryHasError ? 1 : 0);
 }
 

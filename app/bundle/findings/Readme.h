@@ -13,7 +13,7 @@ QString seenText(const FileProblem &problem, const BundleJudgement &judgement);
 /// What stands between the first line and the problems.
 QStringList leadLines(const BundleJudgement &judgement);
 /// The most frequent errors that these do not quote.
-QStringList errorLines(const BundleJudgement &judgement);
+QStringList errorLines(const BundleJudgement &judgement, const Wording &wording = {});
 
 /// What the files say, as plain text: the state at the end, then the problems and the timeline. For the terminal, and
 /// the beginning of the README. Its first five lines say which node was wrong, since when and why.

@@ -6,6 +6,7 @@
 #include "bundle/findings/Judging.h"
 #include "document/ReportWriter.h"
 #include "health/catalogue/Entry.h"
+#include "health/wording/Phrases.h"
 #include "logs/LogRoutes.h"
 #include "logs/LogTime.h"
 
@@ -23,14 +24,25 @@ QString timeAtEnd(qint64 at)
     return reportTime(logtime::utcOf(at)) + u" UTC"_s;
 }
 
-StateAtEnd unknownState(const QString &why)
+/// A state before it is worded.
+struct EndReading
 {
-    return {{}, u"Cannot tell whether it worked when collected: %1."_s.arg(why)};
+    std::optional<bool> works;
+    const char *text = nullptr; ///< why it works or is unknown; otherwise the whole answer
+    qint64 at = 0;              ///< `{time}`
+    QDateTime since = {};
+    QString nodes = {};
+    const char *dating = nullptr; ///< what to make of the answer, which is its `{clause}`
+};
+
+EndReading unknownState(const char *why, qint64 at = 0)
+{
+    return {{}, why, at};
 }
 
-StateAtEnd workingState(const QString &proof)
+EndReading workingState(const char *proof, qint64 at = 0)
 {
-    return {true, u"Working when collected: %1."_s.arg(proof)};
+    return {true, proof, at};
 }
 
 /// The latest signs of life on any node.
@@ -81,7 +93,7 @@ int refusedAtEnd(const LogIndex &logs)
     return refused;
 }
 
-StateAtEnd unservedState(const LogIndex &logs, qint64 since)
+EndReading unservedState(const LogIndex &logs, qint64 since)
 {
     std::set<quint16> failing;
     std::set<quint16> all;
@@ -96,10 +108,12 @@ StateAtEnd unservedState(const LogIndex &logs, qint64 since)
             isUnanswered |= entry.status > 500;
         }
     }
-    const QString text = !isUnanswered && failing.size() == 1 && all.size() > 1
-                             ? u"Still failing when collected: one path has failed since %1, and no other was tried."_s
-                             : u"Not working when collected: no request has succeeded since %1."_s;
-    return {false, text.arg(timeAtEnd(since)), logtime::utcOf(since)};
+    const char *text =
+        !isUnanswered && failing.size() == 1 && all.size() > 1
+            ? QT_TRANSLATE_NOOP(
+                  "Wording", "Still failing when collected: one path has failed since {time}, and no other was tried.")
+            : QT_TRANSLATE_NOOP("Wording", "Not working when collected: no request has succeeded since {time}.");
+    return {false, text, since, logtime::utcOf(since)};
 }
 
 bool lastsToTheEnd(const FileFinding &finding)
@@ -141,92 +155,113 @@ qint64 succeededAgain(const LogIndex &logs, const FileFinding &finding)
     return 0;
 }
 
-std::optional<StateAtEnd> lastingFailure(const BundleJudgement &judgement, const LastSigns &last)
+std::optional<EndReading> lastingFailure(const BundleJudgement &judgement, const LastSigns &last)
 {
-    std::optional<StateAtEnd> doubt;
+    std::optional<EndReading> doubt;
     for (const FileProblem &problem : judgement.problems) {
         const auto lasting = std::ranges::find_if(problem.findings, lastsToTheEnd);
         if (lasting == problem.findings.end())
             continue;
         if (const qint64 at = succeededAgain(*judgement.logs, *lasting); at != 0 && problem.findings.size() == 1) {
-            doubt = unknownState(u"what had failed succeeded at %1, just before the log ends"_s.arg(timeAtEnd(at)));
+            doubt = unknownState(
+                QT_TRANSLATE_NOOP("Wording", "what had failed succeeded at {time}, just before the log ends"), at);
             continue;
         }
-        QString answer = u"Still failing when collected"_s;
+        const char *answer = QT_TRANSLATE_NOOP("Wording", "Still failing when collected");
         if (std::ranges::any_of(problem.findings, [&](const FileFinding &each) {
                 return lastsToTheEnd(each) && stopsEverything(each, judgement, last);
             }))
-            answer = u"Not working when collected"_s;
+            answer = QT_TRANSLATE_NOOP("Wording", "Not working when collected");
         else if (lasting->is(Code::LogStartFailed))
-            answer = u"Not running on %1 when collected"_s.arg(plainText(lasting->nodes.join(u", ")));
+            answer = QT_TRANSLATE_NOOP("Wording", "Not running on {nodes} when collected");
         else if (last.isShutDown() && lasting->until.isValid())
-            answer = u"Still failing when the server was shut down at %1"_s.arg(timeAtEnd(last.moment));
-        if (!problem.since.isValid())
-            return {{false, answer + u"; the files do not say since when."_s}};
-        return {{false,
-                 u"%1, since %2 UTC%3."_s.arg(answer, reportTime(problem.since),
-                                              mayBeOlder(problem, judgement) ? u" or earlier"_s : QString()),
-                 problem.since}};
+            answer = QT_TRANSLATE_NOOP("Wording", "Still failing when the server was shut down at {time}");
+        return {{false, answer, last.moment, problem.since, plainText(lasting->nodes.join(u", ")),
+                 !problem.since.isValid() ? QT_TRANSLATE_NOOP("Wording", "{clause}; the files do not say since when.")
+                 : mayBeOlder(problem, judgement)
+                     ? QT_TRANSLATE_NOOP("Wording", "{clause}, since {time} UTC or earlier.")
+                     : QT_TRANSLATE_NOOP("Wording", "{clause}, since {time} UTC.")}};
     }
     return doubt;
 }
 
-StateAtEnd stateBySigns(const LogIndex &logs, const LogJudgement &logged, const LastSigns &last)
+EndReading stateBySigns(const LogIndex &logs, const LogJudgement &logged, const LastSigns &last)
 {
     const qint64 recently = std::max<qint64>(0, logs.end() - NearTheEnd);
     if (last.isShutDown() && logged.stories.size() == 1)
-        return {false, u"Not running when collected: the server was shut down at %1."_s.arg(timeAtEnd(last.moment)),
-                logtime::utcOf(last.moment)};
+        return {false, QT_TRANSLATE_NOOP("Wording", "Not running when collected: the server was shut down at {time}."),
+                last.moment, logtime::utcOf(last.moment)};
     if (last.isShutDown())
         return unknownState(
-            u"a server was shut down at %1, and nothing succeeds after that"_s.arg(timeAtEnd(last.moment)));
+            QT_TRANSLATE_NOOP("Wording", "a server was shut down at {time}, and nothing succeeds after that"),
+            last.moment);
     if (last.event == RunEvent::Starts && last.moment > std::max(last.used, last.jobDone))
-        return unknownState(u"the start at %1 is not seen to finish"_s.arg(timeAtEnd(last.moment)));
+        return unknownState(QT_TRANSLATE_NOOP("Wording", "the start at {time} is not seen to finish"), last.moment);
     if (refusedAtEnd(logs) > 66)
-        return unknownState(u"most of the last requests failed or were refused"_s);
+        return unknownState(QT_TRANSLATE_NOOP("Wording", "most of the last requests failed or were refused"));
     if (last.used > std::max(recently, last.failedRequest))
-        return workingState(u"a request succeeded at %1"_s.arg(timeAtEnd(last.used)));
+        return workingState(QT_TRANSLATE_NOOP("Wording", "a request succeeded at {time}"), last.used);
     if (last.event == RunEvent::Listens && last.used == 0 && last.moment > last.error &&
         std::max(last.moment, last.jobDone) > recently)
-        return workingState(u"the start at %1 succeeded, and no error follows"_s.arg(timeAtEnd(last.moment)));
+        return workingState(QT_TRANSLATE_NOOP("Wording", "the start at {time} succeeded, and no error follows"),
+                            last.moment);
     qint64 recovered = 0;
     for (const LogFinding &each : logged.findings)
         recovered = std::max(recovered, each.workedAt);
     if (recovered != 0 && last.jobDone > std::max(recently, last.error))
-        return workingState(u"a job succeeded at %1, after the last error"_s.arg(timeAtEnd(last.jobDone)));
+        return workingState(QT_TRANSLATE_NOOP("Wording", "a job succeeded at {time}, after the last error"),
+                            last.jobDone);
     if (recovered > std::max({recently, last.error, last.failedRequest}))
-        return workingState(u"what had failed succeeded at %1, and no error follows"_s.arg(timeAtEnd(recovered)));
+        return workingState(QT_TRANSLATE_NOOP("Wording", "what had failed succeeded at {time}, and no error follows"),
+                            recovered);
     if (recovered > std::max(last.used, last.jobDone))
         return unknownState(
-            u"what had failed succeeded at %1, but no later success is logged"_s.arg(timeAtEnd(recovered)));
+            QT_TRANSLATE_NOOP("Wording", "what had failed succeeded at {time}, but no later success is logged"),
+            recovered);
     if (last.used != 0)
-        return unknownState(u"the last request that succeeded was at %1"_s.arg(timeAtEnd(last.used)));
+        return unknownState(QT_TRANSLATE_NOOP("Wording", "the last request that succeeded was at {time}"), last.used);
     if (last.jobDone != 0)
         return unknownState(
-            u"a job succeeded at %1, but no successful request is logged"_s.arg(timeAtEnd(last.jobDone)));
-    return unknownState(u"no successful request is logged"_s);
+            QT_TRANSLATE_NOOP("Wording", "a job succeeded at {time}, but no successful request is logged"),
+            last.jobDone);
+    return unknownState(QT_TRANSLATE_NOOP("Wording", "no successful request is logged"));
 }
 
-} // namespace
-
-StateAtEnd StateAtEnd::of(const BundleJudgement &judgement, const LogJudgement &logged)
+EndReading readEnd(const BundleJudgement &judgement, const LogJudgement &logged)
 {
     if (logged.unservedSince != 0)
         return unservedState(*judgement.logs, logged.unservedSince);
     const LastSigns last(*judgement.logs, logged.stories);
-    if (const std::optional<StateAtEnd> failure = lastingFailure(judgement, last))
+    if (const std::optional<EndReading> failure = lastingFailure(judgement, last))
         return *failure;
     for (const FileFinding &each : judgement.findings) {
         if (each.severity > Severity::Info && each.evidence[u"silent"].toBool() && !each.is(Code::LogRestartLoop) &&
             succeededAgain(*judgement.logs, each) == 0)
-            return unknownState(u"the errors have ceased, but what failed is not seen to succeed"_s);
+            return unknownState(
+                QT_TRANSLATE_NOOP("Wording", "the errors have ceased, but what failed is not seen to succeed"));
     }
     if (!judgement.nodes.empty() &&
         std::ranges::all_of(judgement.nodes, [](const BundleNode &node) { return node.state == u"ok"; }))
-        return workingState(u"every node passed its checks"_s);
+        return workingState(QT_TRANSLATE_NOOP("Wording", "every node passed its checks"));
     if (judgement.state == State::Unknown)
-        return unknownState(u"too little was understood"_s);
+        return unknownState(QT_TRANSLATE_NOOP("Wording", "too little was understood"));
     return stateBySigns(*judgement.logs, logged, last);
+}
+
+} // namespace
+
+StateAtEnd StateAtEnd::of(const BundleJudgement &judgement, const LogJudgement &logged, const Phrases &phrases)
+{
+    const EndReading end = readEnd(judgement, logged);
+    QString text = phrases.say({end.text}, {{"time", timeAtEnd(end.at)}, {"nodes", end.nodes}});
+    if (end.dating)
+        text = phrases.say({end.dating}, {{"clause", text}, {"time", reportTime(end.since)}});
+    else if (end.works != false)
+        text = phrases.say({end.works
+                                ? QT_TRANSLATE_NOOP("Wording", "Working when collected: {why}.")
+                                : QT_TRANSLATE_NOOP("Wording", "Cannot tell whether it worked when collected: {why}.")},
+                           {{"why", text}});
+    return {end.works, text, end.since};
 }
 
 QJsonObject StateAtEnd::toJson() const

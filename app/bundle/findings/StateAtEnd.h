@@ -8,6 +8,7 @@
 
 namespace rollcall {
 
+class Phrases;
 struct BundleJudgement;
 struct LogJudgement;
 
@@ -15,10 +16,10 @@ struct LogJudgement;
 struct StateAtEnd
 {
     std::optional<bool> works; ///< empty: the files do not show it
-    QString text;              ///< one sentence in English
+    QString text;              ///< one sentence
     QDateTime since = {};      ///< when it began to fail, if that is known
 
-    static StateAtEnd of(const BundleJudgement &judgement, const LogJudgement &logged);
+    static StateAtEnd of(const BundleJudgement &judgement, const LogJudgement &logged, const Phrases &phrases);
     QJsonObject toJson() const;
 };
 

@@ -12,7 +12,9 @@ struct ProblemCheck
 {
     enum class Result { Found, RuledOut, Unknown };
     Result result = Result::Unknown;
-    QString text; ///< a whole sentence; with Unknown it gives the reason
+    QString text;         ///< a whole sentence; with Unknown it gives the reason
+    QString setting = {}; ///< the key whose values it lists
+    QString lacks = {};   ///< the row of Setup that would make an unknown check possible
     bool operator==(const ProblemCheck &) const = default;
 };
 

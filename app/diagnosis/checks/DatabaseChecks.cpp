@@ -33,7 +33,8 @@ void checkLocks(Examination &exam, const TargetState &server)
     // A busy database always has brief waits.
     if (all.empty() || all.front().seconds <= 1) {
         if (!isReported && lacksDatabaseName(*exam.state.file)) {
-            exam.unknown(
+            exam.lacking(
+                QStringLiteral("database"),
                 QT_TRANSLATE_NOOP("Wording", "locks were not checked: that needs database.name in the cluster file"),
                 {});
         } else if (!isReported) {
@@ -183,7 +184,8 @@ void checkDatabase(Examination &exam)
             QT_TRANSLATE_NOOP("Wording", "locks and connections were not checked: the status of {node} is unknown"),
             {{"node", server->settings.name}});
     } else if (server || profileOf(exam.state.file->product).hasSettingsAudit) {
-        exam.unknown(QT_TRANSLATE_NOOP("Wording", "locks and connections were not checked: that needs database.servers "
+        exam.lacking(QStringLiteral("database"),
+                     QT_TRANSLATE_NOOP("Wording", "locks and connections were not checked: that needs database.servers "
                                                   "and database.login in the cluster file"),
                      {});
     }

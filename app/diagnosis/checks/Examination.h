@@ -28,6 +28,12 @@ struct Examination
     void found(const char *clause, Arguments arguments) { add(ProblemCheck::Result::Found, clause, arguments); }
     void ruledOut(const char *clause, Arguments arguments) { add(ProblemCheck::Result::RuledOut, clause, arguments); }
     void unknown(const char *clause, Arguments arguments) { add(ProblemCheck::Result::Unknown, clause, arguments); }
+    /// For a check that this row of Setup would make possible.
+    void lacking(const QString &row, const char *clause, Arguments arguments)
+    {
+        unknown(clause, arguments);
+        checks.back().lacks = row;
+    }
     void foundIf(bool isFound, const char *clause, Arguments arguments)
     {
         add(isFound ? ProblemCheck::Result::Found : ProblemCheck::Result::RuledOut, clause, arguments);

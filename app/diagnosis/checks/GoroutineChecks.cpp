@@ -108,7 +108,10 @@ std::vector<ProblemCheck> goroutineChecks(const ClusterState &state, const Probl
                               {QT_TRANSLATE_NOOP("Wording", "no group of goroutines stands out on {nodes}")},
                               {{"nodes", phrases.names(ordinary)}})})});
     for (const auto &[failure, nodes] : failed)
-        checks.push_back({ProblemCheck::Result::Unknown, noDumpSentence(phrases, nodes, failure)});
+        checks.push_back({ProblemCheck::Result::Unknown,
+                          noDumpSentence(phrases, nodes, failure),
+                          {},
+                          failure.isEmpty() ? QStringLiteral("metrics") : QString()});
     return checks;
 }
 

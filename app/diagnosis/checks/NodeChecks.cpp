@@ -32,7 +32,8 @@ void checkDiscovery(Examination &exam, const TargetState &node)
     const TargetState *primary = primaryOf(exam.state);
     const DatabaseFact *status = primary ? statusOf(primary->facts) : nullptr;
     if (!status || !status->discovery)
-        return exam.unknown(
+        return exam.lacking(
+            u"database"_s,
             QT_TRANSLATE_NOOP("Wording",
                               "ClusterDiscovery was not checked: that needs a database.login that may read it"),
             {});
@@ -84,7 +85,8 @@ void checkLog(Examination &exam)
             QT_TRANSLATE_NOOP("Wording", "the log of {node} was not read: the token or login may not read logs"),
             {name});
     } else if (log.status == LogFact::Status::NoAccess) {
-        exam.unknown(QT_TRANSLATE_NOOP("Wording", "the log of {node} was not read: that needs agreed ssh access"),
+        exam.lacking(u"hosts"_s,
+                     QT_TRANSLATE_NOOP("Wording", "the log of {node} was not read: that needs agreed ssh access"),
                      {name});
     }
 }
@@ -99,8 +101,10 @@ void checkSettings(Examination &exam)
     // At the start of a sentence, a file's key would get a capital letter.
     const char *text = first.evidence.contains(u"file") ? QT_TRANSLATE_NOOP("Wording", "setting {clause}: {why}")
                                                         : QT_TRANSLATE_NOOP("Wording", "{clause}: {why}");
-    for (const DifferentSetting &setting : differentSettings(exam.state, first))
+    for (const DifferentSetting &setting : differentSettings(exam.state, first)) {
         exam.found(text, {{"clause", setting.key}, {"why", exam.wording.values(*exam.state.file, setting)}});
+        exam.checks.back().setting = setting.key;
+    }
 }
 
 void checkRequests(Examination &exam)

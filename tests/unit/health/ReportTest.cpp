@@ -60,7 +60,9 @@ TEST(Report, EveryFindingSaysWhatToDo)
     ASSERT_EQ(steps.size(), 3);
     EXPECT_EQ(bytes(steps[0].toObject()),
               R"({"command":"systemctl show mattermost -p ActiveState,SubState,Result -p ExecMainStatus,NRestarts",)"
-              R"("host":"app2","source":"Mattermost, High availability cluster-based deployment: Red server status",)"
+              R"("host":"app2","results":"inactive: somebody stopped it; failed or auto-restart: it crashed; )"
+              R"(activating: it is still starting.",)"
+              R"("source":"Mattermost, High availability cluster-based deployment: Red server status",)"
               R"("text":"The machine is up, but nothing listens on port 8065. See how the service ended. inactive: )"
               R"(somebody stopped it; failed or auto-restart: it crashed; activating: it is still starting."})");
     EXPECT_EQ(report.value("nodes"_L1)[1]["findings"_L1][0]["advice"_L1].toArray(), steps);

@@ -32,9 +32,11 @@ using testing::Not;
 
 std::string toldOf(const Account &account)
 {
-    QStringList lines{account.row.title, account.row.impact, account.cause};
-    for (const ProblemCheck &check : account.checks)
-        lines << check.text;
+    QStringList lines{account.row.title, account.row.impact};
+    for (const ProblemOutline::Line &line : outlineOf(account.story, {}).lines) {
+        if (line.kind != ProblemOutline::Kind::Step)
+            lines << (line.kind == ProblemOutline::Kind::Quote ? line.sentence() : line.text);
+    }
     for (const ChangeLine &line : account.timeline)
         lines << u"%1 %2"_s.arg(account.row.begin.secsTo(line.at)).arg(line.text);
     return lines.join(u'\n').toStdString();

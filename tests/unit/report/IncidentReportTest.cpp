@@ -145,9 +145,9 @@ TEST(IncidentReport, EvidenceDoesNotRepeatTheCause)
     IncidentCase of = tenMinutes();
     of.incident.problem.insert(u"checks"_s,
                                QJsonArray{QJsonObject{{u"text"_s, of.incident.message}, {u"result"_s, u"found"_s}}});
-    EXPECT_THAT(markdownOf(of), Not(HasSubstr("| Found |")));
+    EXPECT_THAT(markdownOf(of), Not(HasSubstr("**found:**")));
     of.incident.message = u"app2 cannot start."_s;
-    EXPECT_THAT(markdownOf(of), HasSubstr("| Found | app2 is down. |"));
+    EXPECT_THAT(markdownOf(of), HasSubstr("- **found:** app2 is down."));
 }
 
 TEST(IncidentReport, SaysWhatIsUnknown)
