@@ -4,6 +4,7 @@
 
 #include "alerts/AlertPrivacy.h"
 #include "alerts/AlertText.h"
+#include "alerts/RecoveryProof.h"
 #include "cluster/ClusterDigest.h"
 #include "diagnosis/Report.h"
 #include "health/catalogue/Entry.h"
@@ -346,6 +347,8 @@ void AlertLedger::tellEnd(const Told &told, const Incident &incident)
                                                    : u"%1, so this may not be over."_s.arg(incident.obstacle);
     if (!incident.obstacle.isEmpty())
         alert[u"unverified"] = true;
+    else if (const QString proof = proofOfRecovery(*m_state, incident); !proof.isEmpty())
+        alert[u"proof"] = proof;
     if (!incident.obstacle.isEmpty() && !incident.isOpen())
         alert[u"removed"] = true;
     if (!diagnosisOf(stableOf(*m_state))->problems.empty())

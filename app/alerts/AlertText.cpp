@@ -4,6 +4,7 @@
 #include "base/PlainText.h"
 #include "cluster/ExtraSettings.h"
 #include "diagnosis/ActivityRows.h"
+#include "diagnosis/ProblemOutline.h"
 #include "diagnosis/Report.h"
 #include <QRegularExpression>
 #include <QUuid>
@@ -32,6 +33,7 @@ QString inertLine(QString line)
 void leaveOutCommand(AlertText &text)
 {
     text.command.clear();
+    text.results.clear();
     if (!text.lines.isEmpty())
         text.lines.last() += u" (Open Rollcall, or run rollcall check, for the command.)"_s;
 }
@@ -84,7 +86,7 @@ AlertText textOfAlert(const QJsonObject &alert)
 {
     const QString event = alert["event"_L1].toString();
     const QJsonObject problem = alert["problem"_L1].toObject();
-    const ProblemStory story = storyFrom(problem);
+    ProblemStory story = storyFrom(problem);
     const bool isLate = alert["over"_L1].toBool();
     const bool isOpen = event == "opened"_L1 || event == "changed"_L1;
     const QString label = isLate ? u"ALREADY OVER"_s
@@ -102,12 +104,16 @@ AlertText textOfAlert(const QJsonObject &alert)
     };
     if (isLate)
         add({}, u"This message is late: the problem is over."_s);
+    const QJsonValue impact = (isOpen && problem.contains("impact"_L1) ? problem : alert)["impact"_L1];
+    const QString proof = alert["proof"_L1].toString();
+    if (isOpen)
+        add(isLate ? u"At the time: "_s : u"Impact: "_s, impact[u"text"].toString());
+    add({}, proof);
     add({}, alert["detail"_L1].toString());
     add(u"Still open: "_s, alert["stillOpen"_L1].toString());
-    add(isLate   ? u"At the time: "_s
-        : isOpen ? u"Impact: "_s
-                 : u"Now: "_s,
-        (isOpen && problem.contains("impact"_L1) ? problem : alert)["impact"_L1]["text"_L1].toString());
+    // What is not known of other things is no reason to doubt the proof.
+    if (!isOpen && (proof.isEmpty() || impact[u"level"] != "unknown"_L1))
+        add(isLate ? u"At the time: "_s : u"Now: "_s, impact[u"text"].toString());
     if (const int dropped = alert["dropped"_L1].toInt(); dropped > 0)
         add(u"Earlier messages that may not have arrived: "_s, QString::number(dropped));
     if (!isOpen)
@@ -118,15 +124,14 @@ AlertText textOfAlert(const QJsonObject &alert)
             u"“%1”, run by %2, was last seen at the step “%3”."_s.arg(
                 abandoned[u"title"].toString(), abandoned[u"runBy"].toString(), abandoned[u"step"].toString()));
     add(u"Affects: "_s, activityTitles(problem["activities"_L1].toArray()));
-    if (const QString cause = alert["cause"_L1].toString(); cause.size() > story.headline.size() + 1)
-        add(u"Cause: "_s, cause);
-    if (const QString words = story.quotes.empty() ? QString() : story.quotes.front().text;
-        !alert["cause"_L1].toString().contains(words) &&
-        (story.evidence.empty() || !story.evidence.front().text.contains(words)))
-        add(u"The server says: "_s, words);
-    if (!story.evidence.empty() && story.evidence.front().result != ProblemCheck::Result::Unknown)
-        add(story.evidence.front().result == ProblemCheck::Result::Found ? u"Evidence: "_s : u"Checked: "_s,
-            story.evidence.front().text);
+    story.sentence = alert["cause"_L1].toString();
+    story.quotes.resize(std::min<std::size_t>(story.quotes.size(), 1));
+    story.changes.clear(); // the cause names one that is likely to blame
+    for (const ProblemOutline::Line &line :
+         outlineOf(story, {.shown = {story.headline, impact[u"text"].toString()}, .mostChecks = 1}).lines) {
+        if (line.kind != ProblemOutline::Kind::Step && line.kind != ProblemOutline::Kind::Unknown)
+            add({}, line.sentence());
+    }
     const auto minuteOf = [](const QJsonValue &time) { return alertTime(time).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s); };
     const QString since = minuteOf(problem["since"_L1]);
     add(u"Since: "_s, abandoned.isObject() && minuteOf(abandoned[u"since"]) < since
@@ -136,6 +141,8 @@ AlertText textOfAlert(const QJsonObject &alert)
         const Step &first = story.advice.front();
         add(first.host.isEmpty() ? u"First step: "_s : u"First step, on %1: "_s.arg(plainText(first.host)), first.text);
         text.command = first.command;
+        for (const QString &result : resultLines(first))
+            text.results << u"• "_s + plainText(result, 400);
         if (plainText(first.command, 500) != first.command || problem["advice"_L1][0]["commandHidden"_L1].toBool())
             leaveOutCommand(text);
     }
@@ -145,8 +152,8 @@ AlertText textOfAlert(const QJsonObject &alert)
 AlertText inertText(AlertText text)
 {
     text.title = inertLine(text.title);
-    for (QString &line : text.lines)
-        line = inertLine(line);
+    for (QStringList *lines : {&text.lines, &text.results})
+        std::ranges::transform(*lines, lines->begin(), inertLine);
     if (!isInertAsCode(text.command))
         leaveOutCommand(text);
     else if (!text.command.isEmpty())
@@ -156,7 +163,8 @@ AlertText inertText(AlertText text)
 
 QString bodyOf(const AlertText &text)
 {
-    return (text.lines + QStringList{text.command}).join(u'\n').trimmed();
+    return (text.lines + (text.command.isEmpty() ? QStringList() : QStringList{text.command}) + text.results)
+        .join(u'\n');
 }
 
 QByteArray mailOf(const QJsonObject &alert, const AlertChannel &channel)

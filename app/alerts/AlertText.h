@@ -18,14 +18,15 @@ struct AlertText
 {
     QString title;
     QStringList lines;
-    QString command; ///< of the first step, which is the last line; may be empty
+    QString command;          ///< of the first step, which is the last line; may be empty
+    QStringList results = {}; ///< what that may show
 };
 AlertText textOfAlert(const QJsonObject &alert);
 
 /// The same without anything that a chat service takes for a mention, a link or markup. A command is left out rather
 /// than altered; its step stays.
 AlertText inertText(AlertText text);
-/// The lines, then the command.
+/// The lines, then the command and its results.
 QString bodyOf(const AlertText &text);
 /// A whole message with its headers. A repeated alert has the same Message-ID.
 QByteArray mailOf(const QJsonObject &alert, const AlertChannel &channel);

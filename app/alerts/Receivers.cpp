@@ -61,6 +61,8 @@ AlertPost chatPostOf(QUrl url, AlertText text)
     const auto whole = [&text] { return u"%1\n%2"_s.arg(text.title, bodyOf(text)); };
     if (const auto hook = discord.match(url.path()); hook.hasMatch() && url.host().contains(discordHost)) {
         url.setPath(hook.captured(1) + u"/slack"_s);
+        if (whole().size() > DiscordLength)
+            text.results.clear();
         while (whole().size() > DiscordLength && text.lines.size() > 1)
             text.lines.removeAt(text.lines.size() - 2); // the last one belongs to the command
     }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "notify/NoticeBody.h"
 
-#include "diagnosis/ProblemWording.h"
+#include "diagnosis/ProblemOutline.h"
 #include "diagnosis/UserImpact.h"
 #include "incidents/IncidentFinding.h"
 
@@ -27,10 +27,10 @@ QString NoticeBody::ofProblem(const Wording &wording, const Problem &problem, In
     QStringList lines;
     if (const UserImpact impact = userImpactOf(*state, problem, wording); impact.level != UserImpact::Level::Unknown)
         lines << impact.text;
-    if (!story.evidence.empty() && story.evidence.front().result == ProblemCheck::Result::Found)
-        lines << Wording::plain(story.evidence.front().text, 200);
-    else if (!story.quotes.empty())
-        lines << Wording::plain(story.quotes.front().text, 200);
+    const ProblemOutline outline =
+        outlineOf(story, {.shown = lines + QStringList{story.sentence}, .mostChecks = 1}, wording);
+    if (!outline.lines.empty() && outline.lines.front().kind < ProblemOutline::Kind::Change)
+        lines << Wording::plain(outline.lines.front().text, 200);
     if (!story.advice.empty())
         lines << stepLines(story.advice.front());
     incident.targets.clear();
@@ -60,15 +60,6 @@ QString NoticeBody::footing(const Incident &incident, const ClusterStatePtr &sta
     if (about == 0 || nodes.size() < 2)
         return when;
     return tr("%1 · %2 of %n nodes", nullptr, static_cast<int>(nodes.size())).arg(when).arg(about);
-}
-
-bool NoticeBody::isSaid(const QString &verdict, const QString &sentence)
-{
-    QStringView clause(sentence);
-    while (clause.endsWith(u'.') || clause.endsWith(u'。'))
-        clause.chop(1);
-    // Ignore case, because a sentence within a verdict may begin with a lower-case letter.
-    return !clause.isEmpty() && verdict.contains(clause, Qt::CaseInsensitive);
 }
 
 } // namespace rollcall

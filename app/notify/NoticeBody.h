@@ -26,8 +26,6 @@ public:
     static QString whatToDo(const Wording &wording, const Incident &incident, const ClusterStatePtr &state);
     /// When it began, and how many nodes are affected: `Since 14:02 · 1 of 5 nodes`. `state` may be null.
     static QString footing(const Incident &incident, const ClusterStatePtr &state, const QDateTime &now);
-    /// Whether the verdict already contains the sentence.
-    static bool isSaid(const QString &verdict, const QString &sentence);
 
 private:
     static QString stepLines(const Step &first);

@@ -316,7 +316,7 @@ QString Notifier::about(const Cluster &cluster, const Incident &incident, const 
 {
     Incident steady = incident;
     steady.isFlapping = false;
-    const bool isSaid = NoticeBody::isSaid(heading, sentence(cluster, steady));
+    const bool isSaid = isSaidIn(heading, sentence(cluster, steady));
     QStringList lines;
     if (!isSaid)
         lines << sentence(cluster, incident);

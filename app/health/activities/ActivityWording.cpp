@@ -51,6 +51,12 @@ const TimeSink *timeSinkOf(const QJsonObject &evidence)
     return found == std::end(TimeSinks) ? nullptr : found;
 }
 
+bool failsAlways(const FindingText &finding)
+{
+    return finding.code() == Code::ActivityFailing && finding.has(u"attempts") && !finding.has(u"onlyErrors") &&
+           finding.number(u"failed") >= finding.number(u"attempts");
+}
+
 } // namespace
 
 QString activityLoss(const Phrases &phrases, const Finding &finding)
@@ -79,11 +85,21 @@ QString activityBrief(const FindingText &finding)
                                                                    : QT_TRANSLATE_NOOP("Wording", "requests fail")});
 }
 
+QString activityLossOnNodes(const FindingText &finding)
+{
+    if (finding.has(u"shared"))
+        return activityBrief(finding);
+    // What is only a part of the cluster's attempts may be all on these nodes.
+    Finding there{finding.code(), Severity::Warning, {}, finding.evidence(), {}};
+    if (failsAlways(finding))
+        there.evidence.insert(u"most", true);
+    return finding.say({QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")},
+                       {{"loss", activityBrief(FindingText(finding.phrases(), there, there.targets))}});
+}
+
 QString activitySentence(const FindingText &finding)
 {
-    QString clause = activityBrief(finding);
-    if (!finding.has(u"shared"))
-        clause = finding.say({QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")}, {{"loss", clause}});
+    const QString clause = activityLossOnNodes(finding);
     const TimeSink *sink = timeSinkOf(finding.evidence());
     return sink ? finding.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
                               {{"clause", clause}, {"why", finding.say({sink->clause})}})
@@ -95,6 +111,10 @@ QString activityFigures(const FindingText &finding)
     if (finding.has(u"onlyErrors"))
         return finding.say(
             {QT_TRANSLATE_NOOP("Wording", "{failed} attempts failed, by a log that may hold only errors")});
+    if (failsAlways(finding))
+        return finding.say({finding.number(u"attempts") == 1
+                                ? QT_TRANSLATE_NOOP("Wording", "the only attempt failed")
+                                : QT_TRANSLATE_NOOP("Wording", "the last {attempts} attempts failed")});
     if (finding.code() == Code::ActivityFailing)
         return finding.say({QT_TRANSLATE_NOOP("Wording", "{failed} of the last {attempts} attempts failed")});
     return finding.say({finding.has(u"usualMs")

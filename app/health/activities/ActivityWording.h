@@ -10,6 +10,7 @@ namespace rollcall {
 QString activityLoss(const Phrases &phrases, const Finding &finding);
 
 // For the catalogue.
+QString activityLossOnNodes(const FindingText &finding);
 QString activitySentence(const FindingText &finding);
 QString activityBrief(const FindingText &finding);
 QString activityFigures(const FindingText &finding);

@@ -99,8 +99,30 @@ public:
                                         : QT_TR_NOOP("the last {failed} attempts to use it failed")});
     }
 
+    /// What the test user tried, in the words of a user. Null for the probes of the cluster file.
+    static const char *triedByCanary(const FindingText &s)
+    {
+        static constexpr std::pair<const char *, const char *> Tries[] = {
+            {"login", QT_TR_NOOP("a test user cannot log in")},
+            {"logout", QT_TR_NOOP("a test user cannot log out")},
+            {"account", QT_TR_NOOP("a test user's profile does not load")},
+            {"channel", QT_TR_NOOP("a test user cannot open their channel")},
+            {"channel join", QT_TR_NOOP("a test user cannot join a channel")},
+            {"post", QT_TR_NOOP("a test user's posts fail")}};
+        const auto *found = std::ranges::find_if(
+            Tries, [&s](const auto &each) { return s.evidence()[u"probe"] == QLatin1StringView(each.first); });
+        return s.has(u"canary") && found != std::end(Tries) ? found->second : nullptr;
+    }
+
     static QString probe(const FindingText &s)
     {
+        if (const char *tried = triedByCanary(s)) {
+            const QString clause =
+                s.count() > 0 ? s.say({QT_TR_NOOP("{loss} on {nodes}")}, {{"loss", s.say({tried})}}) : s.say({tried});
+            return s.has(u"expected")
+                       ? s.say({QT_TR_NOOP("{clause} ({got}; expected: {expected})")}, {{"clause", clause}})
+                       : withWords(s, clause, s.word(u"got"));
+        }
         if (s.has(u"activity"))
             return s.say({QT_TR_NOOP("the login page gives {got} on {nodes}")});
         const Argument name{"probe", s.word(u"probe", 64)};
@@ -117,6 +139,8 @@ public:
     {
         if (s.has(u"activity"))
             return s.say({QT_TR_NOOP("the web app does not load")});
+        if (const char *tried = triedByCanary(s))
+            return s.say({tried});
         return s.say({QT_TR_NOOP("probe {probe} failed")}, {{"probe", s.word(u"probe", 30)}});
     }
 

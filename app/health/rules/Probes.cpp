@@ -81,6 +81,8 @@ static void ruleExpectations(const RuleInput &input, Findings &findings)
                 evidence.insert(u"part"_s, part);
             else if (probe.startsWith(u"canary.") || (!fact.isOfCluster && fact.got.startsWith(u"HTTP 5")))
                 evidence.insert(u"symptom"_s, true);
+            if (probe.startsWith(u"canary.") && !isPage(probe))
+                evidence.insert(u"canary"_s, true);
             if (isPage(probe) && !describePage(input, target, evidence))
                 continue;
             if (probe == u"canary.post" && isOnlyOneTried(input, target, probe))

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "notify/NoticeBody.h"
 
+#include "diagnosis/ProblemWording.h"
 #include "support/PrintTo.h"
 
 #include <gtest/gtest.h>
@@ -68,9 +69,9 @@ TEST(NoticeBody, CountsTheNodesAndNotTheProxy)
 
 TEST(NoticeBody, KnowsASentenceInAVerdict)
 {
-    EXPECT_TRUE(NoticeBody::isSaid(u"The clock of app2 is off; app1 is healthy."_s, u"the clock of app2 is off."_s));
-    EXPECT_FALSE(NoticeBody::isSaid(u"app1 is down."_s, u"app2 is down."_s));
-    EXPECT_FALSE(NoticeBody::isSaid(u"app1 is down."_s, {}));
+    EXPECT_TRUE(isSaidIn(u"The clock of app2 is off; app1 is healthy."_s, u"the clock of app2 is off."_s));
+    EXPECT_FALSE(isSaidIn(u"app1 is down."_s, u"app2 is down."_s));
+    EXPECT_FALSE(isSaidIn(u"app1 is down."_s, {}));
 }
 
 } // namespace

@@ -193,7 +193,7 @@ TEST_F(Activities, GuessesAtNightProveNothingEitherWay)
 TEST_F(Activities, OneNodeThatFindsNoFilesIsBlamedAlsoWithoutAPast)
 {
     rounds(8, {{"getFile", 200, 5, 0.03, 1}, {"getFile", 404, 5, 0.03, 2}, {"getFile", 200, 5, 0.03, 3}});
-    EXPECT_EQ(said, lines("Some downloads fail on app2"));
+    EXPECT_EQ(said, lines("Downloads fail on app2"));
     EXPECT_EQ(problem().blamed, std::vector{bench.id(2)});
 }
 
