@@ -58,7 +58,7 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
 {
     QVBoxLayout *whole = makeBody();
     m_body = whole;
-    m_report = new BundleReport([this] { return job() ? job()->content() : nullptr; }, m_theme, this);
+    m_report = new BundleReport([this] { return job() ? job()->content() : nullptr; }, context, this);
     makeHeader(*whole);
     makeStatus(*whole);
     m_table = new Card(m_theme, tr("What is collected"), this);

@@ -2,25 +2,41 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/BundleReport.h"
 #include "ui/bundle/BundleList.h"
-#include "ui/bundle/FindingViewer.h"
+#include "ui/models/Words.h"
+#include "ui/panels/ProblemSheet.h"
+#include "ui/panels/ProblemView.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/EmptyState.h"
+#include "ui/parts/ScrollArea.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include <QBoxLayout>
+#include <QScrollBar>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-BundleReport::BundleReport(FileViewer::Source source, const Theme &theme, QWidget *parent)
+BundleReport::BundleReport(FileViewer::Source source, const PageContext &context, QWidget *parent)
     : QWidget(parent),
-      m_tabs(new SegmentedSwitch(theme, tr("What is listed"), {tr("Findings"), tr("Files")}, parent)),
-      m_findingList(new BundleList(m_findings, BundleList::Kind::Sentences, theme, this)),
-      m_fileList(new BundleList(m_files, BundleList::Kind::Paths, theme, this)),
-      m_empty(new EmptyState(theme)),
-      m_finding(new FindingViewer(theme, this)),
-      m_file(new FileViewer(std::move(source), theme, this))
+      m_tabs(new SegmentedSwitch(context.theme, tr("What is listed"), {tr("Findings"), tr("Files")}, parent)),
+      m_findingList(new BundleList(m_findings, BundleList::Kind::Sentences, context.theme, this)),
+      m_fileList(new BundleList(m_files, BundleList::Kind::Paths, context.theme, this)),
+      m_empty(new EmptyState(context.theme)),
+      m_finding(new Card(context.theme, {}, this)),
+      m_area(new ScrollArea(m_finding)),
+      m_view(new ProblemView(context, u"bundle"_s, m_area)),
+      m_file(new FileViewer(std::move(source), context.theme, this))
 {
+    const Theme &theme = context.theme;
+    m_area->setObjectName(u"bundleDetails"_s);
+    m_area->setAccessibleName(tr("The selected finding"));
+    m_area->setFocusPolicy(Qt::TabFocus);
+    m_area->body()->addWidget(m_view);
+    m_area->body()->addStretch(1);
+    m_finding->body()->addWidget(m_area);
+    const auto fit = [this, &theme] { m_area->widget()->setMaximumWidth(theme.proseWidth()); };
+    fit();
+    connect(&theme, &Theme::changed, this, fit);
     m_tabs->setObjectName(u"bundleTabs"_s);
     m_findingList->setObjectName(u"bundleFindings"_s);
     m_findingList->setAccessibleName(tr("Findings"));
@@ -48,8 +64,8 @@ BundleReport::BundleReport(FileViewer::Source source, const Theme &theme, QWidge
     });
     connect(m_fileList, &QAbstractItemView::activated, m_file, &FileViewer::showAll);
     connect(toLogs, &QPushButton::clicked, this, [this] { Q_EMIT logWanted(0); });
-    connect(m_finding, &FindingViewer::logWanted, this, &BundleReport::logWanted);
-    connect(m_finding, &FindingViewer::announced, this, &BundleReport::announced);
+    connect(m_view, &ProblemView::wanted, this, [this](const Link &link) { Q_EMIT logWanted(link.logRow); });
+    connect(m_view, &ProblemView::announced, this, &BundleReport::announced);
 }
 
 void BundleReport::setContent(const std::vector<FileProblem> &problems, const std::vector<BundleFile> &files,
@@ -100,9 +116,31 @@ void BundleReport::showSelected()
     m_file->setVisible(showsFiles);
     m_empty->setVisible(!showsFiles && !showsFindings);
     if (const FileProblem *problem = m_findings.problem(m_findingList->currentIndex().row()))
-        m_finding->setProblem(*problem);
+        showProblem(*problem);
     if (showsFiles && m_fileList->currentIndex().isValid())
         m_file->setFile(m_files.row(m_fileList->currentIndex().row()));
+}
+
+void BundleReport::showProblem(const FileProblem &problem)
+{
+    using Kind = CardLine::Kind;
+    ProblemSheet sheet;
+    if (problem.story.sentence.size() > BundleFindingsModel::LongestRow) // otherwise the selected row has it
+        sheet.why.push_back({Kind::Text, problem.story.sentence});
+    sheet.why.push_back({Kind::Note, words::severity(problem.severity) + u" · "_s + problem.cause().name()});
+    sheet.add(problem.outline(), {}, {});
+    if (!problem.lines().isEmpty())
+        sheet.quotes.push_back({Kind::Section, tr("Evidence")});
+    for (const QString &line : problem.lines())
+        sheet.quotes.push_back({Kind::Quote, words::visible(line)});
+    if (problem.row() >= 0)
+        sheet.quotes.push_back({.kind = Kind::Link,
+                                .text = ProblemSheet::tr("Show in the log"),
+                                .link = {.page = u"logs"_s, .logRow = problem.row()}});
+    m_view->setSheet({}, sheet, {});
+    if (const QString key = m_findings.row(m_findingList->currentIndex().row()).key;
+        std::exchange(m_shownKey, key) != key)
+        m_area->verticalScrollBar()->setValue(0);
 }
 
 } // namespace rollcall

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/Page.h"
 #include "ui/bundle/FileViewer.h"
 #include "ui/models/BundleTables.h"
 
@@ -9,7 +10,8 @@ namespace rollcall {
 
 class BundleList;
 class EmptyState;
-class FindingViewer;
+class ProblemView;
+class ScrollArea;
 class SegmentedSwitch;
 
 /// What is in a bundle: its findings or its files, as a list beside a viewer.
@@ -18,7 +20,7 @@ class BundleReport final : public QWidget
     Q_OBJECT
 
 public:
-    BundleReport(FileViewer::Source source, const Theme &theme, QWidget *parent);
+    BundleReport(FileViewer::Source source, const PageContext &context, QWidget *parent);
 
     /// `ifNone` explains a lack of findings, unless that means that all is well.
     void setContent(const std::vector<FileProblem> &problems, const std::vector<BundleFile> &files,
@@ -37,6 +39,7 @@ Q_SIGNALS:
 
 private:
     void showSelected();
+    void showProblem(const FileProblem &problem);
 
     BundleFindingsModel m_findings;
     BundleFilesModel m_files;
@@ -44,7 +47,10 @@ private:
     BundleList *m_findingList;
     BundleList *m_fileList;
     EmptyState *m_empty;
-    FindingViewer *m_finding;
+    Card *m_finding;
+    ScrollArea *m_area;
+    ProblemView *m_view;
+    QString m_shownKey;
     FileViewer *m_file;
 };
 

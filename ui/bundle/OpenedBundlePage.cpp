@@ -5,6 +5,7 @@
 #include "bundle/findings/Readme.h"
 #include "ui/bundle/BundleReport.h"
 #include "ui/models/OpenedBundle.h"
+#include "ui/models/Words.h"
 #include "ui/parts/Label.h"
 #include "ui/parts/SegmentedSwitch.h"
 
@@ -35,7 +36,7 @@ bool isOnBoard(const FileFinding &finding, const ClusterState &board)
 
 OpenedBundlePage::OpenedBundlePage(const PageContext &context, const Timeline &timeline)
     : Page(context),
-      m_report(new BundleReport([this] { return m_opened->content(); }, m_theme, this)),
+      m_report(new BundleReport([this] { return m_opened->content(); }, context, this)),
       m_summary(new Label(m_theme, Label::Role::Body, {}, this)),
       m_bar(new QProgressBar(this)),
       m_cancel(makeButton(tr("Ca&ncel"), u"bundleCancel"_s, {}))
@@ -120,7 +121,7 @@ void OpenedBundlePage::refresh()
                 m_listed.push_back(FileProblem::alone(finding));
         }
     }
-    QString summary = (QStringList{judgement.atEnd.text} + errorLines(judgement)).join(u"\n• ");
+    QString summary = (QStringList{judgement.atEnd.text} + errorLines(judgement, words::wording())).join(u"\n• ");
     const auto wasChecked = [](const BundleNode &node) { return !node.state.isEmpty(); };
     if (isRest)
         summary += u'\n' + tr("What the Board shows is not repeated here.");

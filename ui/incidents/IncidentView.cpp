@@ -3,12 +3,11 @@
 #include "ui/incidents/IncidentView.h"
 #include "ui/incidents/IncidentChart.h"
 #include "ui/models/Words.h"
-#include "ui/parts/CodeBlock.h"
+#include "ui/panels/ProblemSheet.h"
+#include "ui/panels/ProblemView.h"
 #include "ui/widgets/IncidentStrip.h"
 #include "ui/widgets/WrapLayout.h"
 #include <QBoxLayout>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QPainter>
 #include <QScrollBar>
 
@@ -53,13 +52,13 @@ IncidentView::IncidentView(const PageContext &context, QWidget *parent)
     m_course = new IncidentStrip(m_theme, widget());
     m_course->setObjectName(u"incidentCourse"_s);
     body()->addWidget(m_course);
-    m_cause = addLabel(*addSection(tr("Cause")), Label::Role::Body);
-    m_advice = addSection(tr("What to do"));
+    body()->addWidget(m_problem = new ProblemView(context, u"incident"_s, widget()));
     m_timeline = addSection(tr("Timeline"));
     m_timeline->setSpacing(0);
-    m_checked = addLabel(*addSection(tr("Also checked")), Label::Role::Body);
     body()->addStretch(1);
     connect(m_chart, &IncidentChart::wanted, this, &IncidentView::wanted);
+    connect(m_problem, &ProblemView::wanted, this, &IncidentView::wanted);
+    connect(m_problem, &ProblemView::announced, this, &IncidentView::announced);
 }
 
 Label *IncidentView::addLabel(QLayout &layout, Label::Role role, const QString &text)
@@ -107,23 +106,6 @@ IncidentView::Pair IncidentView::makeMoment()
     return pair;
 }
 
-IncidentView::Pair IncidentView::makeStep()
-{
-    auto *box = new QWidget;
-    m_advice->addWidget(box);
-    auto *column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    const Pair pair{box, addLabel(*column, Label::Role::Body), addLabel(*column, Label::Role::Muted),
-                    new CodeBlock(m_theme)};
-    column->insertWidget(1, pair.command);
-    pair.command->addCopyButton(tr("Copy the command of step %1").arg(m_steps.size() + 1));
-    connect(pair.command, &CodeBlock::copyWanted, this, [this](const QString &command) {
-        QGuiApplication::clipboard()->setText(command);
-        Q_EMIT announced(tr("The command was copied."));
-    });
-    return pair;
-}
-
 void IncidentView::showPairs(std::vector<Pair> &pairs, const std::vector<Account::Figure> &entries,
                              Pair (IncidentView::*make)())
 {
@@ -136,22 +118,6 @@ void IncidentView::showPairs(std::vector<Pair> &pairs, const std::vector<Account
         }
         pairs[i].box->setVisible(i < entries.size());
     }
-}
-
-void IncidentView::showAdvice(const std::vector<Step> &advice)
-{
-    std::vector<Account::Figure> entries;
-    entries.reserve(advice.size());
-    for (const Step &step : advice)
-        entries.push_back({u"%1. "_s.arg(entries.size() + 1) + step.text, step.results});
-    showPairs(m_steps, entries, &IncidentView::makeStep);
-    for (std::size_t i = 0; i < advice.size(); ++i) {
-        CodeBlock &block = *m_steps[i].command;
-        block.setCode(advice[i].command);
-        block.setPrompt(Wording::plain(advice[i].host, 60) + u'$');
-        block.setVisible(!advice[i].command.isEmpty());
-    }
-    m_advice->parentWidget()->setVisible(!advice.empty());
 }
 
 void IncidentView::showIncident(ClusterKey cluster, IncidentCase incident)
@@ -171,7 +137,7 @@ void IncidentView::showIncident(ClusterKey cluster, IncidentCase incident)
     m_course->setCourse(IncidentTimeline::make(incident.incident, incident.knownUntil));
     m_course->setVisible(incident.incident.times > 1 && incident.unwatched.empty() &&
                          m_course->course().isWorthAStrip());
-    showAccount(accountOf(incident, words::wording(), present.get()),
+    showAccount(cluster, accountOf(incident, words::wording(), present.get()),
                 present ? incident.knownUntil : QDateTime::currentDateTimeUtc());
 }
 
@@ -179,23 +145,22 @@ void IncidentView::showProcedure(const Account &account, const QDateTime &now)
 {
     m_chart->rest();
     m_course->hide();
-    showAccount(account, now);
+    showAccount({}, account, now);
 }
 
-void IncidentView::showAccount(Account account, const QDateTime &now)
+void IncidentView::showAccount(ClusterKey cluster, Account account, const QDateTime &now)
 {
     const AccountRow &row = account.row;
     account.figures.push_back({tr("Began"), words::moment(row.begin, now.toLocalTime().date())});
     showPairs(m_figures, account.figures, &IncidentView::makeFigure);
     m_impact->setTextOrHide(row.title.startsWith(row.impact.left(row.impact.size() - 1)) ? QString() : row.impact);
-    QStringList checked;
-    for (const ProblemCheck &check : account.checks)
-        checked << (check.result == ProblemCheck::Result::Unknown ? tr("Unknown: %1").arg(check.text) : check.text);
-    if (row.isOngoing && !checked.isEmpty() && account.checks.front().result == ProblemCheck::Result::Found)
-        account.cause += u' ' + checked.takeFirst();
-    m_cause->setText(account.cause);
-    m_cause->parentWidget()->setVisible(!account.cause.isEmpty());
-    showAdvice(account.advice);
+    ProblemSheet sheet;
+    sheet.add(outlineOf(account.story, {{row.title, row.impact}, true}, words::wording()), {},
+              {.isLive = row.isOngoing && !m_clusters.isRecorded()});
+    if (!sheet.why.empty() || !sheet.evidence.empty())
+        sheet.why.insert(sheet.why.begin(),
+                         {CardLine::Kind::Section, row.isOngoing ? tr("Cause") : tr("Found at the time")});
+    m_problem->setSheet(cluster, sheet, row.begin);
 
     std::vector<Account::Figure> moments;
     int widest = m_theme.unit(10);
@@ -208,10 +173,6 @@ void IncidentView::showAccount(Account account, const QDateTime &now)
     showPairs(m_moments, moments, &IncidentView::makeMoment);
     for (const Pair &moment : m_moments)
         moment.label->setMinimumWidth(widest);
-    m_checked->setText(checked.join(u"\n\n"));
-    m_checked->parentWidget()->findChild<Label *>()->setText(row.isOngoing ? tr("Also checked")
-                                                                           : tr("Checked at the time"));
-    m_checked->parentWidget()->setVisible(!checked.isEmpty());
     if (m_shown.incident != row.incident || m_shown.procedure != row.procedure)
         verticalScrollBar()->setValue(0);
     m_shown = row;
@@ -219,8 +180,7 @@ void IncidentView::showAccount(Account account, const QDateTime &now)
 
 void IncidentView::resizeEvent(QResizeEvent *event)
 {
-    for (QWidget *prose : {m_cause->parentWidget(), m_advice->parentWidget(), m_checked->parentWidget()})
-        prose->setContentsMargins(0, 0, std::max(0, width() - m_theme.proseWidth()), 0);
+    m_problem->setContentsMargins(0, 0, std::max(0, width() - m_theme.proseWidth()), 0);
     ScrollArea::resizeEvent(event);
 }
 

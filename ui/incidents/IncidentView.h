@@ -9,9 +9,9 @@
 
 namespace rollcall {
 
-class CodeBlock;
 class IncidentChart;
 class IncidentStrip;
+class ProblemView;
 
 /// The account of an incident or a procedure: figures, chart, cause, what to do, and timeline. Its labels are reused,
 /// so an update keeps the focus and the scroll position.
@@ -42,17 +42,14 @@ private:
         QWidget *box = nullptr;
         Label *label = nullptr;
         Label *text = nullptr;
-        CodeBlock *command = nullptr; ///< of a step
     };
 
     Label *addLabel(QLayout &layout, Label::Role role, const QString &text = {});
     QVBoxLayout *addSection(const QString &title);
     Pair makeFigure();
     Pair makeMoment();
-    Pair makeStep();
     void showPairs(std::vector<Pair> &pairs, const std::vector<Account::Figure> &entries, Pair (IncidentView::*make)());
-    void showAccount(Account account, const QDateTime &now);
-    void showAdvice(const std::vector<Step> &advice);
+    void showAccount(ClusterKey cluster, Account account, const QDateTime &now);
 
     const OpenClusters &m_clusters;
     const Theme &m_theme;
@@ -63,12 +60,9 @@ private:
     Label *m_impact = nullptr;
     IncidentChart *m_chart = nullptr;
     IncidentStrip *m_course = nullptr;
-    Label *m_cause = nullptr;
-    Label *m_checked = nullptr;
-    QVBoxLayout *m_advice = nullptr;
+    ProblemView *m_problem = nullptr;
     QVBoxLayout *m_timeline = nullptr;
     std::vector<Pair> m_figures;
-    std::vector<Pair> m_steps;
     std::vector<Pair> m_moments;
 };
 

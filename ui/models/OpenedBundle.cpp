@@ -111,7 +111,7 @@ void OpenedBundle::read()
             auto content = unlessOutOfMemory([&] {
                 auto opened = openFiles(paths, progress->isCancelled);
                 if (opened) {
-                    reading.judgement = judgeContent(*opened.value(), *progress);
+                    reading.judgement = judgeContent(*opened.value(), *progress, words::wording());
                     reading.canGrow = hasLooseFiles(*opened.value());
                     if (!known)
                         reading.hasRecording = copyRecording(*opened.value(), recording, *progress);

@@ -2,16 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "diagnosis/Diagnosis.h"
 #include "ui/Page.h"
-#include "ui/models/FindingsModel.h"
 #include "ui/parts/Card.h"
 
 namespace rollcall {
 
-class StepsView;
+class ProblemView;
 class TextGridView;
 
-/// The findings of one target, causes first, with the evidence and the steps for the selected one.
+/// The problems and notes of one target, each once, and the outline of the selected one.
 class NodeProblemsCard final : public Card
 {
     Q_OBJECT
@@ -29,24 +29,30 @@ public:
 Q_SIGNALS:
     void chosen();
     void trendsWanted();
-    void compareWanted();
     void answerWanted();
-    void copyWanted(const QString &command);
+    void wanted(const rollcall::Link &link);
+    void announced(const QString &text);
 
 private:
+    struct Row
+    {
+        std::vector<const Finding *> findings; ///< the one that explains the others first
+        const Problem *problem = nullptr;      ///< null for a note
+        QString sentence = {};
+    };
+
     int selectedRow() const;
     void showSelected();
 
     const OpenClusters &m_clusters;
     ClusterHandle m_cluster{m_clusters};
-    TargetStatePtr m_target;
-    std::vector<const Finding *> m_findings; ///< of m_target
-    FindingsModel m_texts;
+    ClusterStatePtr m_state;
+    DiagnosisPtr m_diagnosis;
+    std::vector<Row> m_rows; ///< point into those two
     bool m_isUpdating = false;
     TextGridView *m_list;
-    QPushButton *m_compare;
     Label *m_evidence;
-    StepsView *m_steps;
+    ProblemView *m_view;
 };
 
 } // namespace rollcall

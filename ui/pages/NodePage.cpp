@@ -105,9 +105,8 @@ QWidget *NodePage::makeOverview()
 
     connect(m_charts, &NodeCharts::wanted, this, &Page::wanted);
     connect(m_problems, &NodeProblemsCard::trendsWanted, this, &NodePage::showTrends);
-    connect(m_problems, &NodeProblemsCard::compareWanted, this, &NodePage::showCompare);
-    connect(m_problems, &NodeProblemsCard::copyWanted, this,
-            [this](const QString &command) { copy(command, tr("Copied the command.")); });
+    connect(m_problems, &NodeProblemsCard::wanted, this, &Page::wanted);
+    connect(m_problems, &NodeProblemsCard::announced, this, &Page::announced);
     connect(m_problems, &NodeProblemsCard::chosen, this, &NodePage::followEvidence);
     connect(m_problems, &NodeProblemsCard::answerWanted, this, [this] {
         followEvidence();

@@ -5,16 +5,12 @@
 #include "incidents/IncidentStory.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/models/GuideSessions.h"
-#include "ui/panels/CardLinesView.h"
 #include "ui/panels/ProblemChooser.h"
 #include "ui/panels/ProblemSheet.h"
+#include "ui/panels/ProblemView.h"
 #include "ui/parts/ButtonRole.h"
-#include "ui/parts/Fold.h"
 #include "ui/parts/ScrollArea.h"
-#include "ui/widgets/StepList.h"
 #include "ui/widgets/WrapLayout.h"
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -27,23 +23,9 @@ ProblemCard::ProblemCard(const PageContext &context, QWidget *parent)
       m_sessions(context.guide),
       m_chooser(new ProblemChooser(m_theme, this)),
       m_scroll(makeTextArea(tr("Why, and what to do"))),
-      m_why(addLines(u"boardWhy"_s)),
-      m_evidence(addLines(u"boardEvidence"_s)),
-      m_links(addLines(u"boardLinks"_s)),
-      m_quotes(addLines(u"boardQuotes"_s)),
-      m_changes(addLines(u"boardChanged"_s)),
-      m_stepsHeading(addLines({})),
-      m_steps(new StepList(context, this)),
-      m_fold(new Fold(m_theme, {}, this)),
-      m_rest(addLines(u"boardChecks"_s))
+      m_view(new ProblemView(context, u"board"_s, this))
 {
-    m_steps->setObjectName(u"boardSteps"_s);
-    m_scroll->body()->addWidget(m_steps);
-    m_scroll->body()->removeWidget(m_rest);
-    m_fold->body()->addWidget(m_rest);
-    m_fold->button()->setObjectName(u"doThisNow.rest"_s);
-    m_scroll->body()->addSpacing(m_theme.unit(0.5));
-    m_scroll->body()->addWidget(m_fold);
+    m_scroll->body()->addWidget(m_view);
     m_scroll->body()->addStretch(1);
     m_scroll->viewport()->installEventFilter(this);
     m_scroll->widget()->installEventFilter(this);
@@ -52,20 +34,13 @@ ProblemCard::ProblemCard(const PageContext &context, QWidget *parent)
     m_body->addWidget(m_scroll, 1);
     addButtons();
 
-    connect(m_steps, &StepList::copyWanted, this, &ProblemCard::copy);
+    connect(m_view, &ProblemView::wanted, this, &Panel::wanted);
+    connect(m_view, &ProblemView::announced, this, &Panel::announced);
     connect(m_chooser, &ProblemChooser::chosen, this, [this] {
         m_shown.reset();
         Q_EMIT chosen();
     });
     connect(&m_theme, &Theme::changed, this, [this] { m_shown.reset(); });
-}
-
-CardLinesView *ProblemCard::addLines(const QString &name)
-{
-    auto *lines = new CardLinesView(m_theme, name, this);
-    m_scroll->body()->addWidget(lines);
-    connect(lines, &CardLinesView::wanted, this, &Panel::wanted);
-    return lines;
 }
 
 void ProblemCard::addButtons()
@@ -84,7 +59,7 @@ void ProblemCard::addButtons()
         if (!m_guide.page.isEmpty())
             Q_EMIT wanted(Link(m_guide));
         else
-            copy(m_command);
+            m_view->copy(m_command);
     });
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         if (const std::optional<Incident> open = incident())
@@ -92,12 +67,6 @@ void ProblemCard::addButtons()
     });
     connect(m_bundle, &QPushButton::clicked, this,
             [this] { Q_EMIT wanted({.page = u"bundle"_s, .search = u"new"_s}); });
-}
-
-void ProblemCard::copy(const QString &command)
-{
-    QGuiApplication::clipboard()->setText(command);
-    Q_EMIT announced(tr("Copied the command."));
 }
 
 void ProblemCard::choose(int index)
@@ -142,10 +111,10 @@ void ProblemCard::refresh(ClusterKey cluster)
             return;
         if (m_problem->id != before) {
             m_isBrief = false;
-            m_fold->setOpen(false);
+            m_view->foldRest();
             m_scroll->verticalScrollBar()->setValue(0);
         }
-        showSheet(ProblemSheet::of(*state, *m_problem, !m_clusters.isRecorded(), m_isBrief));
+        showSheet(ProblemSheet::of(*state, *m_problem, {!m_clusters.isRecorded(), m_isBrief}));
     }
     m_acknowledge->setVisible(incident().has_value());
 }
@@ -156,20 +125,7 @@ void ProblemCard::showSheet(ProblemSheet sheet)
     if (session && !session->state().isOver() &&
         (m_problem->cause().code == Code::UpgradeHeld || m_problem->cause().code == Code::UpgradeStopped))
         sheet.leadToOwnGuide();
-    m_why->setLines(sheet.why);
-    m_evidence->setLines(sheet.evidence);
-    m_links->setLines(sheet.links);
-    m_quotes->setLines(sheet.quotes);
-    m_changes->setLines(sheet.changes);
-    m_rest->setLines(sheet.rest);
-    const auto checks = std::ranges::count(sheet.rest, CardLine::Kind::Check, &CardLine::kind);
-    const bool hasOthers = std::ranges::count(sheet.rest, CardLine::Kind::Section, &CardLine::kind) > 0;
-    m_fold->setTitle(checks == 0 || hasOthers ? tr("More details") : tr("%n other check(s)", nullptr, int(checks)));
-    m_fold->setVisible(!sheet.rest.empty());
-    m_stepsHeading->setLines(
-        {{CardLine::Kind::Section, m_clusters.isRecorded() ? tr("What there was to do") : tr("What to do")}});
-    m_steps->setSteps(m_cluster, sheet.steps, m_problem->since);
-
+    m_view->setSheet(m_cluster, sheet, m_problem->since);
     m_command = sheet.steps.empty() ? QString() : sheet.steps.front().command;
     m_guide = sheet.guide;
     m_primary->setText(sheet.action.isEmpty() ? tr("Copy Command") : QString(sheet.action).replace(u'&', u"&&"_s));
@@ -188,15 +144,10 @@ void ProblemCard::keepFirstStepInSight()
 {
     if (m_isBrief || !m_problem || !isVisible() || !m_cluster.isOpen())
         return;
-    int needed = m_steps->heightOfFirst(innerWidth());
-    for (const CardLinesView *lines : {m_why, m_evidence, m_links, m_quotes, m_changes, m_stepsHeading}) {
-        if (!lines->isHidden())
-            needed += lines->hasHeightForWidth() ? lines->heightForWidth(innerWidth()) : lines->sizeHint().height();
-    }
     const ClusterStatePtr state = m_shown.lock();
-    m_isBrief = state && needed > m_scroll->viewport()->height();
+    m_isBrief = state && m_view->heightOfFirstStep(innerWidth()) > m_scroll->viewport()->height();
     if (m_isBrief)
-        showSheet(ProblemSheet::of(*state, *m_problem, !m_clusters.isRecorded(), true));
+        showSheet(ProblemSheet::of(*state, *m_problem, {!m_clusters.isRecorded(), true}));
 }
 
 } // namespace rollcall

@@ -10,11 +10,9 @@ namespace rollcall {
 
 struct Incident;
 struct ProblemSheet;
-class CardLinesView;
-class Fold;
 class ProblemChooser;
+class ProblemView;
 class ScrollArea;
-class StepList;
 
 /// The side card while something is wrong: one problem with its evidence and its steps.
 class ProblemCard final : public Panel
@@ -38,12 +36,10 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    CardLinesView *addLines(const QString &name);
     void addButtons();
     void showSheet(ProblemSheet sheet);
     /// Makes the sheet brief if it would push the first step out of sight.
     void keepFirstStepInSight();
-    void copy(const QString &command);
     /// The problem's open incident, unless it is acknowledged.
     std::optional<Incident> incident() const;
     int innerWidth() const;
@@ -60,15 +56,7 @@ private:
 
     ProblemChooser *m_chooser;
     ScrollArea *m_scroll;
-    CardLinesView *m_why;
-    CardLinesView *m_evidence;
-    CardLinesView *m_links;
-    CardLinesView *m_quotes;
-    CardLinesView *m_changes;
-    CardLinesView *m_stepsHeading;
-    StepList *m_steps;
-    Fold *m_fold;
-    CardLinesView *m_rest;
+    ProblemView *m_view;
     QPushButton *m_primary = nullptr;
     QPushButton *m_acknowledge = nullptr;
     QPushButton *m_bundle = nullptr;

@@ -14,7 +14,6 @@
 #include "ui/models/Words.h"
 #include "ui/panels/Readings.h"
 #include <QJsonArray>
-#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -33,7 +32,7 @@ public:
           m_story(storyOf(state, problem, words::wording()))
     {}
 
-    ProblemSheet build(bool isLive, bool isBrief)
+    ProblemSheet build(const ProblemSheet::Options &options)
     {
         const Finding &cause = m_problem.cause();
         const bool isOnlySymptom = (isOfActivity(cause.code) || cause.code == Code::ErrorsHigh) && !m_problem.part;
@@ -49,28 +48,22 @@ public:
             addLink(ProblemSheet::tr("Compare the nodes"), {u"compare"_s});
         if (m_sheet.links.empty() && m_story.quotes.empty() && !m_problem.affected().empty())
             addLink(ProblemSheet::tr("Show the details"), {.page = u"node"_s, .target = m_problem.affected().front()});
-        QString why = beyondHeadline();
-        if (hasFigure && why.isEmpty() && familyOf(cause.code) == Family::Load && !m_story.evidence.empty() &&
-            m_story.evidence.front().result == ProblemCheck::Result::Found) { // names the function
-            why = m_story.evidence.front().text;
-            m_story.evidence.erase(m_story.evidence.begin());
-        }
-        if (!why.isEmpty())
-            m_sheet.why.push_back({Kind::Text, why.trimmed()});
-        std::erase_if(m_story.evidence, [this](const ProblemCheck &check) {
-            return m_story.headline.contains(check.text.chopped(1), Qt::CaseInsensitive);
-        });
-        const int leading = hasFigure ? 0 : m_sheet.evidence.empty() && !isBrief ? 2 : 1;
-        m_sheet.addStory(m_story, leading, m_state.utc.toLocalTime().date(), isBrief);
+        QStringList shown = options.shown;
+        if (!m_state.isOffline && diagnosisOf(m_state)->problems.front().cause() == cause)
+            shown << m_story.headline; // the header names only the worst problem
+        ProblemOutline outline = outlineOf(m_story, {shown, true}, words::wording());
+        if (hasFigure && familyOf(cause.code) == Family::Load && !outline.lines.empty() &&
+            outline.lines.front().kind == ProblemOutline::Kind::Found) // names the function
+            outline.lines.front().kind = ProblemOutline::Kind::Cause;
+        const int leading = hasFigure ? 0 : m_sheet.evidence.empty() && !options.isBrief ? 2 : 1;
+        m_sheet.add(outline, m_state.utc.toLocalTime().date(), options, leading);
         if (m_sheet.evidence.empty() && m_sheet.quotes.empty())
             addAnswer();
-        if (toLog && isLive)
+        if (toLog && options.isLive)
             (m_sheet.quotes.empty() ? m_sheet.rest : m_sheet.quotes).push_back(*toLog);
-        if (why.isEmpty() && m_sheet.evidence.empty() && !isOnlySymptom)
+        if (m_sheet.why.size() == 1 && m_sheet.evidence.empty() && !isOnlySymptom)
             m_sheet.why.clear();
-        if (isLive)
-            offerSetup();
-        if (isLive)
+        if (options.isLive)
             offerGuide();
         return std::move(m_sheet);
     }
@@ -89,12 +82,6 @@ private:
             m_sheet.evidence.push_back(
                 {.kind = Kind::Pair, .text = Wording::plain(value, 200), .lead = name, .tone = tone});
     }
-    void dropChecksWith(const QString &shown)
-    {
-        std::erase_if(m_story.evidence, [&shown](const ProblemCheck &check) {
-            return check.result == ProblemCheck::Result::Found && check.text.contains(shown);
-        });
-    }
 
     /// Compare sets only nodes of one role side by side.
     bool hasPeer(const Finding &cause) const
@@ -104,21 +91,6 @@ private:
                    return other->id != named.id && other->settings.isNode() &&
                           arePeers(named.settings, other->settings);
                });
-    }
-
-    /// The cause, without what the header says already. That only names the worst problem.
-    QString beyondHeadline() const
-    {
-        const QString &sentence = m_story.sentence;
-        const DiagnosisPtr diagnosis = diagnosisOf(m_state);
-        if (sentence.isEmpty() || m_state.isOffline || diagnosis->problems.front().cause() != m_problem.cause())
-            return sentence;
-        if (m_story.headline.contains(sentence.chopped(1), Qt::CaseInsensitive))
-            return {};
-        static const QRegularExpression Rest(uR"(^\h?(?:[:;] |：)(.+)[.。]$)"_s);
-        const QRegularExpressionMatch rest = Rest.match(sentence.mid(m_story.headline.size()));
-        return sentence.startsWith(m_story.headline) && rest.hasMatch() ? m_phrases.sentence({rest.captured(1)})
-                                                                        : sentence;
     }
 
     bool addVersions()
@@ -140,7 +112,7 @@ private:
                 addPair(m_phrases.names(side.nodes, 2), value.isEmpty() ? u"\"\""_s : value,
                         side.nodes.size() < setting.sides.front().nodes.size() ? Tone::Warning : Tone::Neutral);
             }
-            dropChecksWith(m_phrases.say({"{clause}: {why}"}, {{"clause", setting.key}, {"why", u""_s}}));
+            std::erase_if(m_story.evidence, [&](const ProblemCheck &check) { return check.setting == setting.key; });
         }
         return !m_sheet.evidence.empty();
     }
@@ -250,32 +222,13 @@ private:
                 std::rotate(quotes.begin(), same, std::next(same));
             }
         }
-        if (!quotes.empty()) {
-            dropChecksWith(quotes.front().text);
-            m_story.sentence.remove(u": "_s + quotes.front().text);
-        } else if (!m_problem.cause().evidence.contains(u"log")) {
+        if (quotes.empty() && !m_problem.cause().evidence.contains(u"log"))
             return std::nullopt;
-        }
         return CardLine{.kind = Kind::Link,
                         .text = ProblemSheet::tr("Show in the log"),
                         .link = {.page = u"logs"_s,
                                  .from = at.isValid() || quotes.empty() ? at : quotes.front().since,
                                  .search = entry[u"node"].toString()}};
-    }
-
-    /// A check that lacks access names the key of the cluster file, in every language.
-    void offerSetup()
-    {
-        for (const auto &[key, row] :
-             {std::pair(u"database.login"_s, u"database"_s), {u"metrics.port"_s, u"metrics"_s}}) {
-            const auto check = std::ranges::find_if(m_sheet.rest, [name = key](const CardLine &line) {
-                return line.tone == Tone::Unknown && line.text.contains(name);
-            });
-            if (check != m_sheet.rest.end())
-                m_sheet.rest.insert(std::next(check), {.kind = Kind::Remedy,
-                                                       .text = ProblemSheet::tr("Open Setup"),
-                                                       .link = {.page = u"setup"_s, .search = row}});
-        }
     }
 
     /// What the server said, for a cause with nothing to compare.
@@ -369,18 +322,43 @@ void ProblemSheet::leadToOwnGuide()
     guide = {.page = u"guide"_s};
 }
 
-void ProblemSheet::addStory(const ProblemStory &story, int leading, QDate today, bool isBrief)
+void ProblemSheet::add(const ProblemOutline &outline, QDate today, const Options &options, int leading)
 {
     using Kind = CardLine::Kind;
-    constexpr Tone Marks[] = {Tone::Warning, Tone::Ok, Tone::Unknown};
-    for (const ProblemCheck &check : story.evidence) {
-        const bool leads = check.result == ProblemCheck::Result::Found && leading-- > 0;
-        (leads ? evidence : rest)
-            .push_back({.kind = Kind::Check, .text = check.text, .tone = Marks[int(check.result)]});
+    CardLines said;
+    CardLines changed;
+    for (const ProblemOutline::Line &line : outline.lines) {
+        switch (line.kind) {
+        case ProblemOutline::Kind::Cause:
+            why.push_back({Kind::Text, line.text});
+            break;
+        case ProblemOutline::Kind::Found:
+            (leading-- > 0 ? evidence : rest)
+                .push_back({.kind = Kind::Check, .text = line.text, .tone = Tone::Warning});
+            break;
+        case ProblemOutline::Kind::Quote:
+            said.push_back({Kind::Quote, options.isBrief && said.empty() ? Wording::plain(line.text, 200) : line.text,
+                            line.count > 1 ? QString(words::count(double(line.count)) + u" ×") : QString()});
+            break;
+        case ProblemOutline::Kind::Change:
+            changed.insert(changed.begin(), {Kind::Event, line.text, words::moment(line.at, today)});
+            break;
+        case ProblemOutline::Kind::Step:
+            steps.push_back(line.step);
+            break;
+        case ProblemOutline::Kind::RuledOut:
+        case ProblemOutline::Kind::Unknown:
+            rest.push_back({.kind = Kind::Check,
+                            .text = line.text,
+                            .tone = line.kind == ProblemOutline::Kind::Unknown ? Tone::Unknown : Tone::Ok});
+        }
+        if (options.isLive && !line.lacks.isEmpty())
+            rest.push_back(
+                {.kind = Kind::Remedy, .text = tr("Open Setup"), .link = {.page = u"setup"_s, .search = line.lacks}});
     }
     // The first lines stand in `part`, and the others in the rest, each under the heading.
-    const auto divide = [this, most = isBrief ? 1U : 2U](CardLines &part, const QString &heading,
-                                                         const CardLines &lines) {
+    const auto divide = [this, most = options.isBrief ? 1U : 2U](CardLines &part, const QString &heading,
+                                                                 const CardLines &lines) {
         for (std::size_t i = 0; i < lines.size(); ++i) {
             CardLines &to = i < most ? part : rest;
             if (i == 0 || i == most)
@@ -388,21 +366,13 @@ void ProblemSheet::addStory(const ProblemStory &story, int leading, QDate today,
             to.push_back(lines[i]);
         }
     };
-    CardLines lines;
-    for (const ServerQuote &quote : story.quotes)
-        lines.push_back({Kind::Quote, isBrief && lines.empty() ? Wording::plain(quote.text, 200) : quote.text,
-                         quote.count > 1 ? QString(words::count(double(quote.count)) + u" ×") : QString()});
-    divide(quotes, tr("The server says"), lines);
-    lines.clear();
-    for (auto change = story.changes.rbegin(); change != story.changes.rend(); ++change)
-        lines.push_back({Kind::Event, change->text, words::moment(change->at, today)});
-    divide(changes, tr("Changed just before"), lines);
-    steps = story.advice;
+    divide(quotes, tr("The server says"), said);
+    divide(changes, tr("Changed just before"), changed);
 }
 
-ProblemSheet ProblemSheet::of(const ClusterState &state, const Problem &problem, bool isLive, bool isBrief)
+ProblemSheet ProblemSheet::of(const ClusterState &state, const Problem &problem, const Options &options)
 {
-    return SheetBuilder(state, problem).build(isLive, isBrief);
+    return SheetBuilder(state, problem).build(options);
 }
 
 } // namespace rollcall

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "diagnosis/ProblemWording.h"
+#include "diagnosis/ProblemOutline.h"
 #include "ui/panels/CardLine.h"
 #include <QCoreApplication>
 
 namespace rollcall {
 
-/// What the side card shows of a problem, in this order.
+/// The outline of a problem as the window shows it, in this order.
 struct ProblemSheet
 {
     CardLines why;
@@ -21,12 +21,19 @@ struct ProblemSheet
     QString action; ///< on the button that leads to `guide`; empty: no procedure helps
     Link guide;
 
-    /// Logs can only be opened if `isLive`. A brief sheet leaves more to `rest`.
-    static ProblemSheet of(const ClusterState &state, const Problem &problem, bool isLive, bool isBrief = false);
+    struct Options
+    {
+        bool isLive = false;    ///< otherwise there are no logs, setup or guide to go to
+        bool isBrief = false;   ///< leaves more to `rest`
+        QStringList shown = {}; ///< see ProblemOutline; the header is known
+    };
+
+    /// With figures in place of sentences where it can, and with links.
+    static ProblemSheet of(const ClusterState &state, const Problem &problem, const Options &options);
     /// For a hold of a procedure that runs in this window.
     void leadToOwnGuide();
-    /// Adds its quotes, changes, checks and steps. The first `leading` checks that found something count as evidence.
-    void addStory(const ProblemStory &story, int leading, QDate today, bool isBrief = false);
+    /// The first `leading` checks that found something count as evidence.
+    void add(const ProblemOutline &outline, QDate today, const Options &options, int leading = 100);
 
     Q_DECLARE_TR_FUNCTIONS(ProblemSheet)
 };

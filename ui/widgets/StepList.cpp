@@ -28,7 +28,7 @@ StepList::StepList(const PageContext &context, QWidget *parent)
 
 void StepList::setSteps(ClusterKey cluster, const std::vector<Step> &steps, const QDateTime &began)
 {
-    const auto asked = !steps.empty() && m_context.hosts && !m_context.clusters.isRecorded()
+    const auto asked = !steps.empty() && cluster.isValid() && m_context.hosts && !m_context.clusters.isRecorded()
                            ? m_context.clusters.state(cluster)->file
                            : nullptr;
     const QDateTime since = asked ? began : QDateTime();

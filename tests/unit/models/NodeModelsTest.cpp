@@ -4,7 +4,6 @@
 #include "support/PrintTo.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/FactsModel.h"
-#include "ui/models/FindingsModel.h"
 #include "ui/models/ProbeTableModel.h"
 #include "ui/models/Words.h"
 
@@ -138,18 +137,10 @@ TEST_F(NodeModelsTest, TheCertificateIsAmongTheFacts)
     EXPECT_EQ(row(model, u"share.websocket/"_s)[1], u"app1 8, app2 8, app3 8, cannot be told: 2 (of 26)"_s);
 }
 
-TEST_F(NodeModelsTest, FindingsSayWhatWhySinceWhen)
+TEST_F(NodeModelsTest, EvidenceIsListedByKey)
 {
-    fixture.clockSkew(1).breakDown(1);
-    const ClusterStatePtr state = fixture.state();
-    FindingsModel model;
-    QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    model.setTarget(*state, *state->targets[1]);
-    ASSERT_EQ(model.rowCount(), 2);
-    EXPECT_EQ(model.row(0).cells[FindingsModel::CodeColumn], u"node.unreachable"_s);
-    EXPECT_EQ(model.row(0).cells[FindingsModel::Evidence], u"attempts: 2 · kind: refused · retryAfterMs: 15000"_s);
-    EXPECT_THAT(model.row(0).cells[FindingsModel::Reason].toStdString(), testing::HasSubstr("app2"));
-    EXPECT_EQ(model.row(1).severity, static_cast<int>(Severity::Warning));
+    EXPECT_EQ(copy_text::evidence(fixture.breakDown(1).target(1).findings.front().evidence),
+              u"attempts: 2 · kind: refused · retryAfterMs: 15000"_s);
 }
 
 TEST_F(NodeModelsTest, AnAnswerOfAWebSocketSaysHowItOpened)

@@ -268,7 +268,7 @@ TEST(ProblemSheet, WhatHasNoRoomIsFoldedAndNothingIsLost)
     story.changes = {{now.addSecs(-90), u"old"_s}, {now.addSecs(-60), u"newer"_s}, {now, u"newest"_s}};
     const auto textOf = [&](bool isBrief) {
         ProblemSheet sheet;
-        sheet.addStory(story, 1, now.date(), isBrief);
+        sheet.add(outlineOf(story, {.setsQuotesApart = true}), now.date(), {.isBrief = isBrief}, 1);
         QStringList parts;
         for (const CardLines *lines : {&sheet.evidence, &sheet.quotes, &sheet.changes, &sheet.rest}) {
             QStringList texts;

@@ -12,7 +12,6 @@
 #include "ui/MainWindow.h"
 #include "ui/bundle/BundleReport.h"
 #include "ui/bundle/FileViewer.h"
-#include "ui/bundle/FindingViewer.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/logs/LogBrowser.h"
 #include "ui/models/LogModels.h"
@@ -187,7 +186,7 @@ TEST_F(BundlePageTest, OpensAnArchiveFromElsewhere)
     find<SegmentedSwitch>("bundleTabs").setCurrentIndex(0);
     settle();
 
-    click("bundleLog");
+    click("to.logs");
     ASSERT_EQ(window().currentPage()->id(), u"logs"_s);
     const auto *lines = window().findChild<QTableView *>(u"logLines"_s);
     EXPECT_TRUE(waitFor([lines] { return lines->currentIndex().data().toString().startsWith(u"Failed to ping DB"); }));
@@ -253,7 +252,7 @@ TEST_F(BundlePageTest, SaysBeforeSavingThatSshFailed)
 TEST_F(BundlePageTest, CountsWhatIsListed)
 {
     QWidget page;
-    BundleReport report([] { return nullptr; }, theme, &page);
+    BundleReport report([] { return nullptr; }, {clusters, theme, prompts}, &page);
     FileProblem withEffect = FileProblem::alone({});
     withEffect.findings.emplace_back();
     report.setContent({withEffect, FileProblem::alone({})}, {});
@@ -276,10 +275,11 @@ TEST_F(BundlePageTest, ALinkKeepsAnUnsavedBundleButNotASavedOne)
 
 TEST_F(BundlePageTest, CopiesACommandWithoutItsPrompt)
 {
-    FindingViewer viewer(theme, nullptr);
+    QWidget page;
+    auto &viewer = *new BundleReport({}, {clusters, theme, prompts}, &page);
     FileProblem problem = FileProblem::alone({});
     problem.story.advice = {{u"Look at the disk."_s, {}, u"df -P $HOME"_s, u"app2"_s, {}}};
-    viewer.setProblem(problem);
+    viewer.setContent({problem}, {});
     viewer.findChild<QPushButton *>(u"copyCommand"_s)->click();
     EXPECT_EQ(QGuiApplication::clipboard()->text(), u"df -P $HOME"_s);
 }

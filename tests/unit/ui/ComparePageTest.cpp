@@ -105,7 +105,7 @@ TEST_F(ComparePageTest, AMismatchLeadsFromItsNodeToTheValuesInOneClick)
     child<QLineEdit>("compareFilter").setText(u"left over"_s);
     window().showNode(key, {1});
     settle();
-    click("nodeDifferences");
+    click("nodeCompare");
     EXPECT_TRUE(table().isVisible());
     EXPECT_THAT(rows(), testing::HasSubstr("EmailSettings.SMTPServer,smtp.example.com,mail.example.com,"));
     EXPECT_EQ(child<QAbstractButton>("compareDifferences").text(), u"Differences 1"_s);

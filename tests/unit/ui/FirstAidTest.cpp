@@ -15,7 +15,7 @@
 #include "ui/shell/Shell.h"
 #include "ui/tiles/BoardView.h"
 #include "ui/widgets/CommandBox.h"
-#include "ui/widgets/StepsView.h"
+#include "ui/widgets/StepList.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -175,8 +175,8 @@ TEST_F(FirstAidTest, RunUsesOnlyListedCommandsAndHidesSecrets)
     whole.clusters.publish(whole.key, fixture.state());
     CannedHosts hosts;
     hosts.answer = "ActiveState=failed\nparse \"postgres://mm:sesame/x@db/mm\": invalid port \":sesame\" after host\n";
-    StepsView steps({whole.clusters, theme, whole.prompts, whole.clusters, &hosts});
-    steps.setFinding(whole.key, fixture.target(1).findings.front());
+    StepList steps({whole.clusters, theme, whole.prompts, whole.clusters, &hosts});
+    steps.setSteps(whole.key, Wording().advice(fixture.file, fixture.target(1).findings.front()), {});
     EXPECT_EQ(hosts.asked, QStringList());
     for (QPushButton *run : steps.findChildren<QPushButton *>(u"runStep"_s))
         run->click();
@@ -185,7 +185,7 @@ TEST_F(FirstAidTest, RunUsesOnlyListedCommandsAndHidesSecrets)
     EXPECT_THAT(output, testing::HasSubstr("\nActiveState=failed\n"));
     EXPECT_THAT(output, testing::Not(testing::HasSubstr("sesame")));
 
-    steps.setFinding(whole.key, fixture.target(2).findings.front());
+    steps.setSteps(whole.key, Wording().advice(fixture.file, fixture.target(2).findings.front()), {});
     EXPECT_EQ(steps.findChild<QPushButton *>(u"runStep"_s), nullptr) << "app3 has no login";
 }
 

@@ -93,7 +93,7 @@ void course(BundleStage &bundle, const QString &suffix)
     stage.take(*shown, u"logs"_s + suffix);
     const auto *lines = shown->findChild<QTableView *>(u"logLines"_s);
     const int last = lines->currentIndex().row();
-    shown->findChild<QPushButton *>(u"bundleLog"_s)->click();
+    shown->findChild<QWidget *>(u"bundleDetails"_s)->findChild<QPushButton *>(u"to.logs"_s)->click();
     waitFor([&] { return lines->currentIndex().row() != last; });
     stage.take(*shown, u"logs-lines"_s + suffix);
     open(u"logs/postgres-refused-login"_s);
