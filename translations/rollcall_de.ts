@@ -129,57 +129,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>AccessLogForm</name>
-    <message>
-        <source>Agree and Test</source>
-        <translation>Zustimmen und testen</translation>
-    </message>
-    <message>
-        <source>The log is on this computer</source>
-        <translation>Das Log liegt auf diesem Computer</translation>
-    </message>
-    <message>
-        <source>Optional: Rollcall looks for it</source>
-        <translation>Optional: Rollcall sucht danach</translation>
-    </message>
-    <message>
-        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
-        <translation>Rollcall zählt die Anfragen im Log von nginx, HAProxy, Apache oder Caddy. Es speichert keine Adressen, Namen oder Parameter.</translation>
-    </message>
-    <message>
-        <source>Public address</source>
-        <translation>Öffentliche Adresse</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>Die Adresse, die Benutzer aufrufen. Gibt es ein Token, wird es auch dorthin gesendet.</translation>
-    </message>
-    <message>
-        <source>Proxy&apos;s login</source>
-        <translation>Login des Proxys</translation>
-    </message>
-    <message>
-        <source>Log file</source>
-        <translation>Logdatei</translation>
-    </message>
-    <message>
-        <source>Container</source>
-        <translation>Container</translation>
-    </message>
-    <message>
-        <source>Read-only commands, run over ssh, if need be with sudo</source>
-        <translation>Lesende Befehle über ssh, notfalls mit sudo</translation>
-    </message>
-    <message>
-        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
-        <translation>Geben Sie den vollständigen Pfad eines Logs ein, das Sie lesen dürfen. Dafür ist meist die Gruppe adm nötig.</translation>
-    </message>
-    <message>
-        <source>Enter something like %1</source>
-        <translation>Geben Sie etwas ein wie %1</translation>
-    </message>
-</context>
-<context>
     <name>Accessibility</name>
     <message>
         <source>%1: from %2 to %3</source>
@@ -3558,10 +3507,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         </translation>
     </message>
     <message>
-        <source>Check again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
-    <message>
         <source>Does this apply to your cluster: %1?</source>
         <translation>Trifft das auf Ihren Cluster zu: %1?</translation>
     </message>
@@ -3688,6 +3633,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Plan the Restore</source>
         <translation>Wiederherstellung planen</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Jetzt prüfen</translation>
     </message>
 </context>
 <context>
@@ -3931,6 +3880,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Checking a possible problem.</source>
         <translation>Ein mögliches Problem wird geprüft.</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Dieser Zeitpunkt wird gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4079,6 +4032,26 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
         <translation>Der Server läuft in Docker, daher hat Rollcall die Felder und Befehle oben geändert. Prüfen Sie sie und stimmen Sie erneut zu.</translation>
     </message>
+    <message>
+        <source>Access log</source>
+        <translation>Zugriffslog</translation>
+    </message>
+    <message>
+        <source>The access log is on this computer</source>
+        <translation>Das Zugriffslog liegt auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>Optional: Rollcall sucht danach</translation>
+    </message>
+    <message>
+        <source>Rollcall reads only that file. Enter a user to let it log in to the hosts too.</source>
+        <translation>Rollcall liest nur diese Datei. Geben Sie einen Benutzer ein, damit es sich auch bei den Hosts anmeldet.</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>Geben Sie den vollständigen Pfad eines Logs ein, das Sie lesen dürfen. Dafür ist meist die Gruppe adm nötig.</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4158,6 +4131,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>Die Abmeldung ist fehlgeschlagen. Beenden Sie die Sitzung unter Profil &gt; Sicherheit.</translation>
+    </message>
+    <message>
+        <source>The login works.</source>
+        <translation>Die Anmeldung funktioniert.</translation>
+    </message>
+    <message>
+        <source>The token works.</source>
+        <translation>Das Token funktioniert.</translation>
     </message>
 </context>
 <context>
@@ -4752,6 +4733,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Its test alert failed (%1): %2</source>
         <translation>Sein Testalarm ist fehlgeschlagen (%1): %2</translation>
     </message>
+    <message>
+        <source>It needs its own ssh key and the host keys to read the access log, and to find out why a node is down.</source>
+        <translation>Er braucht einen eigenen ssh-Schlüssel und die Hostschlüssel, um das Zugriffslog zu lesen und herauszufinden, warum ein Knoten ausfällt.</translation>
+    </message>
 </context>
 <context>
     <name>RecorderQuestion</name>
@@ -5146,14 +5131,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Sendet in %1/%2</translation>
     </message>
     <message>
-        <source>Needs ssh to the proxy, or a local file</source>
-        <translation>Braucht ssh zum Proxy oder eine lokale Datei</translation>
-    </message>
-    <message>
-        <source>Read and understood</source>
-        <translation>Gelesen und verstanden</translation>
-    </message>
-    <message>
         <source>Needs a login</source>
         <translation>Braucht eine Anmeldung</translation>
     </message>
@@ -5162,20 +5139,12 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Canary</translation>
     </message>
     <message>
-        <source>Access log</source>
-        <translation>Zugriffslog</translation>
-    </message>
-    <message>
         <source>Settings, plugins, jobs and the log</source>
         <translation>Einstellungen, Plugins, Jobs und das Log</translation>
     </message>
     <message>
         <source>Whether posting works, even when nobody posts</source>
         <translation>Ob das Senden funktioniert, auch wenn niemand schreibt</translation>
-    </message>
-    <message>
-        <source>Which requests of users succeed or fail</source>
-        <translation>Welche Anfragen der Benutzer gelingen oder scheitern</translation>
     </message>
     <message>
         <source>Whether users reach the server</source>
@@ -5188,6 +5157,34 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Read in the container of %1, over ssh</source>
         <translation>Wird im Container von %1 gelesen, über ssh</translation>
+    </message>
+    <message>
+        <source>The access log needs the proxy&apos;s address</source>
+        <translation>Das Zugriffslog braucht die Adresse des Proxys</translation>
+    </message>
+    <message>
+        <source>The access log needs a login on the proxy</source>
+        <translation>Das Zugriffslog braucht eine Anmeldung beim Proxy</translation>
+    </message>
+    <message>
+        <source>The access log has not been read yet</source>
+        <translation>Das Zugriffslog wurde noch nicht gelesen</translation>
+    </message>
+    <message>
+        <source>The access log is being read</source>
+        <translation>Das Zugriffslog wird gelesen</translation>
+    </message>
+    <message>
+        <source>The access log needs your consent</source>
+        <translation>Das Zugriffslog braucht Ihre Zustimmung</translation>
+    </message>
+    <message>
+        <source>Access log: %1</source>
+        <translation>Zugriffslog: %1</translation>
+    </message>
+    <message>
+        <source>Why a node is down; which requests of users fail</source>
+        <translation>Warum ein Knoten ausfällt; welche Anfragen scheitern</translation>
     </message>
 </context>
 <context>
@@ -8876,9 +8873,12 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <source>The member lists name addresses that cannot be matched with {nodes}.</source>
         <translation>Die Mitgliederlisten nennen Adressen, die sich {nodes} nicht zuordnen lassen.</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>{nodes} does not see {peer} yet.</source>
-        <translation>{peer} ist für {nodes} noch nicht zu sehen.</translation>
+        <translation>
+            <numerusform>{nodes} sieht {peer} noch nicht.</numerusform>
+            <numerusform>{nodes} sehen {peer} noch nicht.</numerusform>
+        </translation>
     </message>
     <message>
         <source>{peer} does not see {nodes} yet.</source>
@@ -10872,10 +10872,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <translation>von {nodes} ist nichts Aktuelles bekannt</translation>
     </message>
     <message>
-        <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Wählen Sie dann „Jetzt abfragen“, oder starten Sie Rollcall neu. Ein abgelehntes Passwort wird zurückgehalten, weil Wiederholungen das Konto sperren würden.</translation>
-    </message>
-    <message>
         <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
         <translation>Setzen Sie ClusterSettings.ClusterName auf allen Knoten auf denselben Wert und starten Sie sie neu.</translation>
     </message>
@@ -12501,10 +12497,6 @@ Viele idle: die Pools der Knoten verkleinern; viele active: langsame Abfragen od
     <message>
         <source>The new container exists and is stopped.</source>
         <translation>Der neue Container existiert und ist gestoppt.</translation>
-    </message>
-    <message>
-        <source>The new image can stay.</source>
-        <translation>Das neue Image kann bleiben.</translation>
     </message>
     <message>
         <source>The next start makes a new container from this image. The volumes stay.</source>
@@ -16629,10 +16621,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Prüfen Sie, wie der Container endete. Exit-Code 137 bedeutet, dass er zwangsweise beendet wurde, oft wegen Speichermangels oder einer fehlgeschlagenen Probe.</translation>
     </message>
     <message>
-        <source>The server says: “{words}” ({count}×)</source>
-        <translation>Der Server meldet: „{words}“ ({count}×)</translation>
-    </message>
-    <message>
         <source>A setting of the plugin is probably missing. Check the one that the error names, then enable the plugin again.</source>
         <translation>Wahrscheinlich fehlt eine Einstellung des Plugins. Prüfen Sie die im Fehler genannte, und aktivieren Sie das Plugin erneut.</translation>
     </message>
@@ -20345,6 +20333,320 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
         <translation>Rollcall konnte das nicht auslesen, daher verwenden die Schritte das einzige PostgreSQL auf diesem Host.</translation>
     </message>
+    <message>
+        <source>the cluster has no open problems beyond those that other checks report</source>
+        <translation>der Cluster hat keine offenen Probleme außer denen, die andere Prüfungen melden</translation>
+    </message>
+    <message>
+        <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
+        <translation>{file} enthält kaum Erfolge und damit womöglich nur Fehler; beurteilt wurden nur die Serverfehler</translation>
+    </message>
+    <message>
+        <source>{file} shows version {version}; its metrics were not judged</source>
+        <translation>{file} nennt Version {version}; die Metriken darin wurden nicht beurteilt</translation>
+    </message>
+    <message>
+        <source>settings read from {file}: {count}</source>
+        <translation>aus {file} gelesene Einstellungen: {count}</translation>
+    </message>
+    <message>
+        <source>The log of {node} ends at {time} UTC.</source>
+        <translation>Das Log von {node} endet um {time} UTC.</translation>
+    </message>
+    <message>
+        <source>Resolved: {finding}</source>
+        <translation>Behoben: {finding}</translation>
+    </message>
+    <message>
+        <source>The checks found no problem when this was collected.</source>
+        <translation>Beim Sammeln fanden die Prüfungen kein Problem.</translation>
+    </message>
+    <message>
+        <source>These files hold nothing that can be judged.</source>
+        <translation>Diese Dateien enthalten nichts, was sich beurteilen lässt.</translation>
+    </message>
+    <message>
+        <source>The problems in these files were last logged over a week before their end, apart from isolated or routine errors.</source>
+        <translation>Abgesehen von vereinzelten oder üblichen Fehlern wurden die Probleme in diesen Dateien zuletzt über eine Woche vor deren Ende protokolliert.</translation>
+    </message>
+    <message>
+        <source>Some files were not read; the others show no problem.</source>
+        <translation>Einige Dateien wurden nicht gelesen; die übrigen zeigen kein Problem.</translation>
+    </message>
+    <message>
+        <source>{words} (once on {nodes})</source>
+        <translation>{words} (einmal auf {nodes})</translation>
+    </message>
+    <message>
+        <source>{words} ({count} times on {nodes})</source>
+        <translation>{words} ({count}-mal auf {nodes})</translation>
+    </message>
+    <message>
+        <source>these files show only one isolated error</source>
+        <translation>diese Dateien zeigen nur einen einzelnen Fehler</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors or warnings but prove no lasting failure</source>
+        <translation>diese Dateien enthalten {count} Fehler oder Warnungen, belegen aber keine anhaltende Störung</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors but prove no lasting failure</source>
+        <translation>diese Dateien enthalten {count} Fehler, belegen aber keine anhaltende Störung</translation>
+    </message>
+    <message>
+        <source>1 of {total} log entries was not understood; see {place}</source>
+        <translation>1 von {total} Logeinträgen wurde nicht verstanden; siehe {place}</translation>
+    </message>
+    <message>
+        <source>{count} of {total} log entries were not understood; see {place}</source>
+        <translation>{count} von {total} Logeinträgen wurden nicht verstanden; siehe {place}</translation>
+    </message>
+    <message>
+        <source>UTC is assumed for the times without a zone in {files}</source>
+        <translation>für Zeiten ohne Zone in {files} wird UTC angenommen</translation>
+    </message>
+    <message>
+        <source>1 log entry was not understood</source>
+        <translation>1 Logeintrag wurde nicht verstanden</translation>
+    </message>
+    <message>
+        <source>{count} log entries were not understood</source>
+        <translation>{count} Logeinträge wurden nicht verstanden</translation>
+    </message>
+    <message>
+        <source>{clause} ({count} with signs of a failure)</source>
+        <translation>{clause} ({count} mit Anzeichen einer Störung)</translation>
+    </message>
+    <message>
+        <source>These files cannot be judged: {why}.</source>
+        <translation>Diese Dateien lassen sich nicht beurteilen: {why}.</translation>
+    </message>
+    <message>
+        <source>These files show nothing wrong.</source>
+        <translation>Diese Dateien zeigen nichts Auffälliges.</translation>
+    </message>
+    <message>
+        <source>{clause}; the others show nothing wrong.</source>
+        <translation>{clause}; die übrigen zeigen nichts Auffälliges.</translation>
+    </message>
+    <message>
+        <source>It began when the version changed from {before} to {after}.</source>
+        <translation>Es begann mit dem Wechsel von Version {before} auf {after}.</translation>
+    </message>
+    <message>
+        <source>Still failing when collected: one path has failed since {time}, and no other was tried.</source>
+        <translation>Beim Sammeln noch gestört: Ein Pfad schlägt seit {time} fehl, und kein anderer wurde versucht.</translation>
+    </message>
+    <message>
+        <source>Not working when collected: no request has succeeded since {time}.</source>
+        <translation>Beim Sammeln ausgefallen: Seit {time} war keine Anfrage erfolgreich.</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, just before the log ends</source>
+        <translation>was fehlgeschlagen war, gelang um {time}, kurz vor dem Ende des Logs</translation>
+    </message>
+    <message>
+        <source>Still failing when collected</source>
+        <translation>Beim Sammeln noch gestört</translation>
+    </message>
+    <message>
+        <source>Not working when collected</source>
+        <translation>Beim Sammeln ausgefallen</translation>
+    </message>
+    <message>
+        <source>Not running on {nodes} when collected</source>
+        <translation>Lief beim Sammeln nicht auf {nodes}</translation>
+    </message>
+    <message>
+        <source>Still failing when the server was shut down at {time}</source>
+        <translation>Noch gestört, als der Server um {time} heruntergefahren wurde</translation>
+    </message>
+    <message>
+        <source>{clause}; the files do not say since when.</source>
+        <translation>{clause}; seit wann, geht aus den Dateien nicht hervor.</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC or earlier.</source>
+        <translation>{clause}, seit {time} UTC oder früher.</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC.</source>
+        <translation>{clause}, seit {time} UTC.</translation>
+    </message>
+    <message>
+        <source>Not running when collected: the server was shut down at {time}.</source>
+        <translation>Lief beim Sammeln nicht: Der Server wurde um {time} heruntergefahren.</translation>
+    </message>
+    <message>
+        <source>a server was shut down at {time}, and nothing succeeds after that</source>
+        <translation>ein Server wurde um {time} heruntergefahren, und danach gelingt nichts mehr</translation>
+    </message>
+    <message>
+        <source>the start at {time} is not seen to finish</source>
+        <translation>der Abschluss des Starts um {time} ist nicht zu sehen</translation>
+    </message>
+    <message>
+        <source>most of the last requests failed or were refused</source>
+        <translation>die meisten der letzten Anfragen schlugen fehl oder wurden abgewiesen</translation>
+    </message>
+    <message>
+        <source>a request succeeded at {time}</source>
+        <translation>um {time} war eine Anfrage erfolgreich</translation>
+    </message>
+    <message>
+        <source>the start at {time} succeeded, and no error follows</source>
+        <translation>der Start um {time} gelang, und es folgt kein Fehler</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, after the last error</source>
+        <translation>um {time}, nach dem letzten Fehler, war ein Job erfolgreich</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, and no error follows</source>
+        <translation>was fehlgeschlagen war, gelang um {time}, und es folgt kein Fehler</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, but no later success is logged</source>
+        <translation>was fehlgeschlagen war, gelang um {time}, aber ein späterer Erfolg ist nicht protokolliert</translation>
+    </message>
+    <message>
+        <source>the last request that succeeded was at {time}</source>
+        <translation>die letzte erfolgreiche Anfrage war um {time}</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, but no successful request is logged</source>
+        <translation>um {time} war ein Job erfolgreich, aber keine erfolgreiche Anfrage ist protokolliert</translation>
+    </message>
+    <message>
+        <source>no successful request is logged</source>
+        <translation>es ist keine erfolgreiche Anfrage protokolliert</translation>
+    </message>
+    <message>
+        <source>the errors have ceased, but what failed is not seen to succeed</source>
+        <translation>die Fehler haben aufgehört, aber dass das Fehlgeschlagene wieder gelingt, ist nicht zu sehen</translation>
+    </message>
+    <message>
+        <source>every node passed its checks</source>
+        <translation>jeder Knoten bestand seine Prüfungen</translation>
+    </message>
+    <message>
+        <source>too little was understood</source>
+        <translation>zu wenig wurde verstanden</translation>
+    </message>
+    <message>
+        <source>Working when collected: {why}.</source>
+        <translation>Funktionierte beim Sammeln: {why}.</translation>
+    </message>
+    <message>
+        <source>Cannot tell whether it worked when collected: {why}.</source>
+        <translation>Ob es beim Sammeln funktionierte, ist offen: {why}.</translation>
+    </message>
+    <message>
+        <source>suspected by {by}</source>
+        <translation>verdächtigt von {by}</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation>aktiv</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} disagrees</source>
+        <translation>
+            <numerusform>{by} widerspricht</numerusform>
+            <numerusform>{by} widersprechen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejoined</source>
+        <translation>
+            <numerusform>{nodes} ist wieder beigetreten</numerusform>
+            <numerusform>{nodes} sind wieder beigetreten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} left for planned work</source>
+        <translation>
+            <numerusform>{nodes} ist für geplante Arbeiten ausgetreten</numerusform>
+            <numerusform>{nodes} sind für geplante Arbeiten ausgetreten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stopped answering</source>
+        <translation>
+            <numerusform>{nodes} antwortete nicht mehr</numerusform>
+            <numerusform>{nodes} antworteten nicht mehr</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspected {nodes}</source>
+        <translation>
+            <numerusform>{by} vermutete einen Ausfall von {nodes}</numerusform>
+            <numerusform>{by} vermuteten einen Ausfall von {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} lost sight of each other</source>
+        <translation>{nodes} verloren den Kontakt zueinander</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lost {nodes}</source>
+        <translation>
+            <numerusform>{by} verlor den Kontakt zu {nodes}</numerusform>
+            <numerusform>{by} verloren den Kontakt zu {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the only attempt failed</source>
+        <translation>der einzige Versuch schlug fehl</translation>
+    </message>
+    <message>
+        <source>the last {attempts} attempts failed</source>
+        <translation>die letzten {attempts} Versuche schlugen fehl</translation>
+    </message>
+    <message>
+        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
+        <translation>Wählen Sie dann „Jetzt prüfen“, oder starten Sie Rollcall neu. Ein abgelehntes Passwort wird zurückgehalten, weil Wiederholungen das Konto sperren würden.</translation>
+    </message>
+    <message>
+        <source>a test user cannot log in</source>
+        <translation>ein Testbenutzer kann sich nicht anmelden</translation>
+    </message>
+    <message>
+        <source>a test user cannot log out</source>
+        <translation>ein Testbenutzer kann sich nicht abmelden</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s profile does not load</source>
+        <translation>das Profil eines Testbenutzers lädt nicht</translation>
+    </message>
+    <message>
+        <source>a test user cannot open their channel</source>
+        <translation>ein Testbenutzer kann seinen Kanal nicht öffnen</translation>
+    </message>
+    <message>
+        <source>a test user cannot join a channel</source>
+        <translation>ein Testbenutzer kann keinem Kanal beitreten</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s posts fail</source>
+        <translation>Nachrichten eines Testbenutzers schlagen fehl</translation>
+    </message>
+    <message>
+        <source>{clause} ({got}; expected: {expected})</source>
+        <translation>{clause} ({got}; erwartet: {expected})</translation>
+    </message>
+    <message>
+        <source>not asked through the proxy</source>
+        <translation>über den Proxy nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is no longer supported</source>
+        <translation>die Version von {nodes} wird nicht mehr unterstützt</translation>
+    </message>
+    <message>
+        <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
+        <translation>{node} ist Leader und hat JobSettings.RunScheduler ausgeschaltet; daher werden keine wiederkehrenden Jobs eingeplant.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20676,10 +20978,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die allgemeinen Prüfungen sind bestanden. Einstellungen und Speicher dieses Produkts wurden nicht geprüft.</translation>
     </message>
     <message>
-        <source>Check Again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
-    <message>
         <source>This server fails some checks.</source>
         <translation>Dieser Server besteht einige Prüfungen nicht.</translation>
     </message>
@@ -20691,24 +20989,20 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>All checks for a single server passed.</source>
         <translation>Alle Prüfungen für einen Einzelserver sind bestanden.</translation>
     </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Jetzt prüfen</translation>
+    </message>
 </context>
 <context>
-    <name>rollcall::BeliefLegend</name>
+    <name>rollcall::BeliefModel</name>
     <message>
-        <source>Marks: %1</source>
-        <translation>Zeichen: %1</translation>
-    </message>
-    <message>
-        <source>API and gossip differ</source>
-        <translation>API und Gossip widersprechen sich</translation>
+        <source>%1 sees</source>
+        <translation>%1 sieht</translation>
     </message>
 </context>
 <context>
     <name>rollcall::BeliefPanel</name>
-    <message>
-        <source>Findings from the lists</source>
-        <translation>Befunde aus den Mitgliederlisten</translation>
-    </message>
     <message>
         <source>&amp;Edit the cluster…</source>
         <translation>&amp;Cluster bearbeiten…</translation>
@@ -20718,16 +21012,12 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Token, Gossip-Port und Gossip-Schlüssel stehen in der Clusterdatei</translation>
     </message>
     <message>
-        <source>API: the row lists the column</source>
-        <translation>API: Zeile führt Spalte als Mitglied</translation>
+        <source>Who sees whom</source>
+        <translation>Wer sieht wen</translation>
     </message>
     <message>
-        <source>API and gossip: the row sees the column</source>
-        <translation>API und Gossip: Die Zeile sieht die Spalte</translation>
-    </message>
-    <message>
-        <source>Gossip: what the row reports about the column</source>
-        <translation>Gossip: was die Zeile über die Spalte meldet</translation>
+        <source>What to do</source>
+        <translation>Was zu tun ist</translation>
     </message>
 </context>
 <context>
@@ -21144,6 +21434,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>No lasting failure found in these files.</source>
         <translation>In diesen Dateien wurde kein anhaltender Fehler gefunden.</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>Der gewählte Befund</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Beleg</translation>
     </message>
 </context>
 <context>
@@ -21985,6 +22283,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Not read: %1</source>
         <translation>Nicht gelesen: %1</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Dieser Zeitpunkt wird gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionReportView</name>
@@ -22348,12 +22650,12 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Cluster &amp;bearbeiten…</translation>
     </message>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>Jetzt ab&amp;fragen</translation>
-    </message>
-    <message>
         <source>&amp;Back to the board</source>
         <translation>&amp;Zurück zur Übersicht</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>Jetzt prü&amp;fen</translation>
     </message>
 </context>
 <context>
@@ -22787,56 +23089,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
 </context>
 <context>
-    <name>rollcall::FindingViewer</name>
-    <message>
-        <source>Show in the Log</source>
-        <translation>Im Log anzeigen</translation>
-    </message>
-    <message>
-        <source>The selected finding</source>
-        <translation>Der gewählte Befund</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Beleg</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>Was zu tun ist</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>Befehl</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>Befehl von Schritt %1 kopieren</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>Der Befehl ist kopiert.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::FindingsModel</name>
-    <message>
-        <source>Reason</source>
-        <translation>Grund</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>Code</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>Seit</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Beleg</translation>
-    </message>
-</context>
-<context>
     <name>rollcall::FoundServersView</name>
     <message>
         <source>This is the &amp;proxy</source>
@@ -22926,64 +23178,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
 <context>
     <name>rollcall::GossipPage</name>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>Jetzt ab&amp;fragen</translation>
-    </message>
-    <message>
-        <source>Read every node&apos;s lists now (F5)</source>
-        <translation>Mitgliederlisten aller Knoten jetzt abfragen (F5)</translation>
-    </message>
-    <message>
-        <source>Both</source>
-        <translation>Beide</translation>
-    </message>
-    <message>
-        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
-        <translation>Listen aus API und Gossip anzeigen</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Show the nodes listed by each node&apos;s API</source>
-        <translation>Mitglieder laut API jedes Knotens anzeigen</translation>
-    </message>
-    <message>
         <source>Gossip</source>
         <translation>Gossip</translation>
-    </message>
-    <message>
-        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
-        <translation>Mitglieder und ihren Zustand laut Gossip jedes Knotens anzeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Copy as text</source>
-        <translation>Als Te&amp;xt kopieren</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices (Ctrl+C)</source>
-        <translation>Befunde und Matrizen kopieren (Strg+C)</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;Markdown</source>
-        <translation>Als &amp;Markdown kopieren</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices for a ticket</source>
-        <translation>Befunde und Matrizen für ein Ticket kopieren</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as text.</source>
-        <translation>Matrix als Text kopiert.</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as Markdown.</source>
-        <translation>Matrix als Markdown kopiert.</translation>
-    </message>
-    <message>
-        <source>Who sees whom</source>
-        <translation>Wer sieht wen</translation>
     </message>
     <message>
         <source>No cluster is open</source>
@@ -23013,28 +23209,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>No list is known</source>
         <translation>Keine Mitgliederliste bekannt</translation>
     </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>lists known: %1 by API, %2 by gossip</source>
-        <translation>bekannte Listen: %1 laut API, %2 laut Gossip</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) of products without lists</source>
-        <translation>
-            <numerusform>%n Knoten eines Produkts ohne Listen</numerusform>
-            <numerusform>%n Knoten von Produkten ohne Listen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>pausiert</translation>
-    </message>
     <message>
         <source>Reading this moment…</source>
         <translation>Dieser Zeitpunkt wird gelesen…</translation>
@@ -23044,8 +23218,32 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>wer sieht wen, Mitglieder, Matrix, Split Brain, Partition</translation>
     </message>
     <message>
-        <source>Lists to show</source>
-        <translation>Angezeigte Listen</translation>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the members and who sees whom as Markdown</source>
+        <translation>Mitglieder und „Wer sieht wen“ als Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>by API</source>
+        <translation>laut API</translation>
+    </message>
+    <message>
+        <source>by API and gossip</source>
+        <translation>laut API und Gossip</translation>
+    </message>
+    <message>
+        <source>by gossip</source>
+        <translation>laut Gossip</translation>
+    </message>
+    <message>
+        <source>Copied as Markdown.</source>
+        <translation>Als Markdown kopiert.</translation>
     </message>
 </context>
 <context>
@@ -23832,36 +24030,16 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ursache</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>Was zu tun ist</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>Ablauf</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>Ebenfalls geprüft</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>Befehl von Schritt %1 kopieren</translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>Der Befehl wurde kopiert.</translation>
     </message>
     <message>
         <source>Began</source>
         <translation>Beginn</translation>
     </message>
     <message>
-        <source>Unknown: %1</source>
-        <translation>Unbekannt: %1</translation>
-    </message>
-    <message>
-        <source>Checked at the time</source>
-        <translation>Damals geprüft</translation>
+        <source>Found at the time</source>
+        <translation>Damals festgestellt</translation>
     </message>
 </context>
 <context>
@@ -24249,6 +24427,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.</source>
         <translation>Fügen Sie den Wert für „%1“ ein. Ein anderer Cluster verwendet ihn ebenfalls und erhält den neuen Wert sofort.</translation>
+    </message>
+    <message>
+        <source>%1 (in a private file)</source>
+        <translation>%1 (in einer privaten Datei)</translation>
     </message>
 </context>
 <context>
@@ -24798,10 +24980,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
 </context>
 <context>
     <name>rollcall::MainWindow</name>
-    <message>
-        <source>Asking now</source>
-        <translation>Abfrage läuft</translation>
-    </message>
     <message numerus="yes">
         <source>%1 – %n critical</source>
         <translation>
@@ -24816,6 +24994,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Past</source>
         <translation>Vergangenheit</translation>
+    </message>
+    <message>
+        <source>Checking now</source>
+        <translation>Prüfung läuft</translation>
     </message>
 </context>
 <context>
@@ -24906,14 +25088,144 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
 </context>
 <context>
+    <name>rollcall::MembersModel</name>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>Gossip-Adresse</translation>
+    </message>
+    <message>
+        <source>The others say</source>
+        <translation>Laut den anderen</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Last change</source>
+        <translation>Letzte Änderung</translation>
+    </message>
+    <message>
+        <source>No other node</source>
+        <translation>Kein weiterer Knoten</translation>
+    </message>
+    <message>
+        <source>None seen</source>
+        <translation>Keine beobachtet</translation>
+    </message>
+    <message>
+        <source>Rejoined %1</source>
+        <translation>Wieder beigetreten: %1</translation>
+    </message>
+    <message>
+        <source>Left %1</source>
+        <translation>Ausgetreten: %1</translation>
+    </message>
+    <message>
+        <source>Lost %1</source>
+        <translation>Kontakt verloren: %1</translation>
+    </message>
+    <message>
+        <source>In doubt %1</source>
+        <translation>Fraglich: %1</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <translation>%1 oder früher</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipCard</name>
+    <message>
+        <source>Membership</source>
+        <translation>Mitgliedschaft</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Der Verlauf wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before this moment.</source>
+        <translation>Vor diesem Zeitpunkt wurde nichts aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+    <message>
+        <source>last 24 hours</source>
+        <translation>letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>nicht bekannt</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>Mitglied</translation>
+    </message>
+    <message>
+        <source>away for planned work</source>
+        <translation>für geplante Arbeiten ausgetreten</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>fraglich</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>Kontakt verloren</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3</source>
+        <translation>%1 bis %2: %3</translation>
+    </message>
+    <message>
+        <source>member, but known only in part</source>
+        <translation>Mitglied, aber nur zeitweise beobachtet</translation>
+    </message>
+    <message>
+        <source>All %1 nodes</source>
+        <translation>Alle %1 Knoten</translation>
+    </message>
+    <message>
+        <source>Other %1</source>
+        <translation>Übrige %1</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <translation>%1, Dauer: %2</translation>
+    </message>
+    <message>
+        <source>No change was seen.</source>
+        <translation>Es wurde keine Änderung beobachtet.</translation>
+    </message>
+    <message>
+        <source>Earlier changes: %1</source>
+        <translation>Frühere Änderungen: %1</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::MissingSecretsCard</name>
     <message>
         <source>Missing secrets</source>
         <translation>Fehlende Secrets</translation>
-    </message>
-    <message>
-        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
-        <translation>Dieser Cluster braucht Secrets, die nicht in Ihrem Schlüsselbund sind. Ohne Schlüsselbund bleiben sie im Speicher, bis Rollcall endet.</translation>
     </message>
     <message>
         <source>Store</source>
@@ -24975,6 +25287,22 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>The token for health checks</source>
         <translation>Das Token für Zustandsprüfungen</translation>
     </message>
+    <message>
+        <source>Secrets in memory</source>
+        <translation>Secrets im Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain.</source>
+        <translation>Dieser Cluster braucht Secrets, die nicht in Ihrem Schlüsselbund sind.</translation>
+    </message>
+    <message>
+        <source>No keychain holds them, so you must enter them after each start, and commands cannot use them. Private files avoid that. They are not encrypted, but only you can read them.</source>
+        <translation>Sie liegen in keinem Schlüsselbund. Daher müssen Sie sie nach jedem Start eingeben, und Befehle können sie nicht nutzen. Private Dateien ersparen das. Sie sind unverschlüsselt, aber nur für Sie lesbar.</translation>
+    </message>
+    <message>
+        <source>Keep in Private Files</source>
+        <translation>In privaten Dateien speichern</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -24989,10 +25317,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
 </context>
 <context>
     <name>rollcall::NodePage</name>
-    <message>
-        <source>&amp;Probe now</source>
-        <translation>Jetzt ab&amp;fragen</translation>
-    </message>
     <message>
         <source>Copy as &amp;curl</source>
         <translation>Als &amp;curl kopieren</translation>
@@ -25086,10 +25410,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>Copied the command.</source>
-        <translation>Der Befehl ist kopiert.</translation>
-    </message>
-    <message>
         <source>T&amp;rends</source>
         <translation>Ve&amp;rlauf</translation>
     </message>
@@ -25153,6 +25473,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Probes and A&amp;nswers</source>
         <translation>Prüfungen und A&amp;ntworten</translation>
     </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>Jetzt prü&amp;fen</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeProblemsCard</name>
@@ -25163,10 +25487,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Reasons</source>
         <translation>Gründe</translation>
-    </message>
-    <message>
-        <source>Show the differences</source>
-        <translation>Unterschiede anzeigen</translation>
     </message>
     <message>
         <source>Show the probe</source>
@@ -25605,9 +25925,23 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Bundle</translation>
     </message>
     <message>
-        <source>Copied the command.</source>
-        <translation>Der Befehl ist kopiert.</translation>
+        <source>Copy Command</source>
+        <translation>Befehl kopieren</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::ProblemChooser</name>
+    <message>
+        <source>Problem</source>
+        <translation>Problem</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProblemView</name>
     <message>
         <source>What there was to do</source>
         <translation>Damalige Empfehlung</translation>
@@ -25615,10 +25949,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>What to do</source>
         <translation>Was zu tun ist</translation>
-    </message>
-    <message>
-        <source>Copy Command</source>
-        <translation>Befehl kopieren</translation>
     </message>
     <message>
         <source>More details</source>
@@ -25631,16 +25961,9 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
             <numerusform>%n weitere Prüfungen</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>rollcall::ProblemChooser</name>
     <message>
-        <source>Problem</source>
-        <translation>Problem</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>Copied the command.</source>
+        <translation>Der Befehl ist kopiert.</translation>
     </message>
 </context>
 <context>
@@ -25711,6 +26034,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Recording of %1, not live. It holds only one moment: %2.</source>
         <translation>Aufzeichnung von %1, nicht live. Sie enthält nur einen Zeitpunkt: %2.</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live. The moment chosen below is still being read.</source>
+        <translation>Aufzeichnung von %1, nicht live. Der unten gewählte Zeitpunkt wird noch gelesen.</translation>
     </message>
 </context>
 <context>
@@ -25941,6 +26268,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Try Again</source>
         <translation>Erneut versuchen</translation>
     </message>
+    <message>
+        <source>%1 runs on this machine too. If the machine fails, nobody is alerted. Choose another machine, or add a heartbeat.</source>
+        <translation>Auch %1 läuft auf dieser Maschine. Fällt sie aus, wird niemand alarmiert. Wählen Sie eine andere Maschine, oder richten Sie ein Lebenszeichen ein.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
@@ -25951,6 +26282,21 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
         <translation>Der Rekorder verwendet ein neueres Format. Aktualisieren Sie Rollcall auf diesem Rechner.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderStanding</name>
+    <message>
+        <source>It stops when its user logs out.</source>
+        <translation>Er endet, wenn sich sein Benutzer abmeldet.</translation>
+    </message>
+    <message>
+        <source>It would fail together with %1.</source>
+        <translation>Er würde zusammen mit %1 ausfallen.</translation>
+    </message>
+    <message>
+        <source>It cannot log in to %1.</source>
+        <translation>Er kann sich nicht bei %1 anmelden.</translation>
     </message>
 </context>
 <context>
@@ -26125,10 +26471,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Secret eingeben</translation>
     </message>
     <message>
-        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
-        <translation>Fügen Sie den Wert für „%1“ ein. Er ersetzt sofort den im Schlüsselbund. Ohne Schlüsselbund bleibt er im Arbeitsspeicher, bis Rollcall beendet wird.</translation>
-    </message>
-    <message>
         <source>Token, password or key</source>
         <translation>Token, Passwort oder Schlüssel</translation>
     </message>
@@ -26143,6 +26485,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Not stored: %1</source>
         <translation>Nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the old one right away.</source>
+        <translation>Fügen Sie den Wert für „%1“ ein. Er ersetzt sofort den alten.</translation>
     </message>
 </context>
 <context>
@@ -26477,10 +26823,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Haken Sie die Knoten an, die Sie überwachen möchten.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
-        <translation>Das Secret wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund fragt Rollcall bei jedem Start danach; bewahren Sie daher eine Kopie auf.</translation>
-    </message>
-    <message>
         <source>Paste the address of any node or of the site. You can also paste or drop a list: a table, an Ansible inventory, a hosts file, an nginx upstream block, Prometheus targets or the output of kubectl get pods -o wide.</source>
         <translation>Fügen Sie die Adresse eines Knotens oder der Website ein. Sie können auch eine Liste einfügen oder hierher ziehen: eine Tabelle, ein Ansible-Inventar, eine hosts-Datei, einen upstream-Block von nginx, Prometheus-Ziele oder die Ausgabe von kubectl get pods -o wide.</translation>
     </message>
@@ -26507,6 +26849,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>One %1 server without a licence.</source>
         <translation>Ein %1-Server ohne Lizenz.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
+        <translation>Das Secret wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund bietet die Einrichtung dafür eine private Datei an.</translation>
     </message>
 </context>
 <context>
@@ -26620,10 +26966,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Its service is not running</source>
         <translation>Sein Dienst läuft nicht</translation>
-    </message>
-    <message>
-        <source>It stops when its user logs out</source>
-        <translation>Er endet, wenn sich sein Benutzer abmeldet</translation>
     </message>
 </context>
 <context>
@@ -26908,17 +27250,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>This step is not safe now. Nothing was run.</source>
         <translation>Dieser Schritt ist jetzt nicht sicher. Es wurde nichts ausgeführt.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::StepsView</name>
-    <message>
-        <source>What to do</source>
-        <translation>Was zu tun ist</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>Ebenfalls geprüft</translation>
     </message>
 </context>
 <context>
@@ -27266,9 +27597,30 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Events in this range</source>
         <translation>Ereignisse in diesem Zeitraum</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>none</source>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>Schwellenwert für Goroutinen</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold</source>
+        <translation>S&amp;chwellenwert</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Setzen</translation>
+    </message>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>In einer Aufzeichnung lässt sich der Schwellenwert nicht ändern.</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>Knoten mit mehr Goroutinen werden gemeldet. Mit der Eingabetaste übernehmen.</translation>
+    </message>
     <message>
         <source>%1 to %2</source>
         <translation>%1 bis %2</translation>
@@ -27277,6 +27629,9 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>now</source>
         <translation>jetzt</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
     <message>
         <source>Last %1</source>
         <translation>Letzte %1</translation>
@@ -27296,26 +27651,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Move to now and stay there</source>
         <translation>Immer die neuesten Werte anzeigen</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>keine</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>Schwellenwert für Goroutinen</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>Knoten mit mehr Goroutinen werden gemeldet. Mit der Eingabetaste übernehmen.</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>S&amp;chwellenwert</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>Setzen</translation>
     </message>
     <message>
         <source>&amp;Charts</source>
@@ -27352,10 +27687,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Move to the chosen moment of the recording and stay there</source>
         <translation>Dem gewählten Zeitpunkt der Aufzeichnung folgen</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>In einer Aufzeichnung lässt sich der Schwellenwert nicht ändern.</translation>
     </message>
     <message>
         <source>View</source>
@@ -27815,10 +28146,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ü&amp;berwachung</translation>
     </message>
     <message>
-        <source>&amp;Probe Now</source>
-        <translation>&amp;Jetzt abfragen</translation>
-    </message>
-    <message>
         <source>P&amp;ause</source>
         <translation>P&amp;ausieren</translation>
     </message>
@@ -27961,6 +28288,10 @@ Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, ke
     <message>
         <source>&amp;Close File</source>
         <translation>Datei s&amp;chließen</translation>
+    </message>
+    <message>
+        <source>&amp;Check Now</source>
+        <translation>&amp;Jetzt prüfen</translation>
     </message>
 </context>
 </TS>

@@ -306,23 +306,6 @@
     </message>
 </context>
 <context>
-    <name>rollcall::GossipPage</name>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) of products without lists</source>
-        <translation>
-            <numerusform>%n node of a product without lists</numerusform>
-            <numerusform>%n nodes of products without lists</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>rollcall::GuideForm</name>
     <message numerus="yes">
         <source>%n minute(s)</source>
@@ -370,7 +353,7 @@
     </message>
 </context>
 <context>
-    <name>rollcall::ProblemCard</name>
+    <name>rollcall::ProblemView</name>
     <message numerus="yes">
         <source>%n other check(s)</source>
         <translation>

@@ -129,57 +129,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>AccessLogForm</name>
-    <message>
-        <source>Agree and Test</source>
-        <translation>Autorizar y probar</translation>
-    </message>
-    <message>
-        <source>The log is on this computer</source>
-        <translation>El registro está en este equipo</translation>
-    </message>
-    <message>
-        <source>Optional: Rollcall looks for it</source>
-        <translation>Opcional: Rollcall lo busca</translation>
-    </message>
-    <message>
-        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
-        <translation>Rollcall cuenta las solicitudes en el registro de nginx, HAProxy, Apache o Caddy. No guarda direcciones, nombres ni parámetros.</translation>
-    </message>
-    <message>
-        <source>Public address</source>
-        <translation>Dirección pública</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>La dirección que abren los usuarios. Si hay un token, también se envía allí.</translation>
-    </message>
-    <message>
-        <source>Proxy&apos;s login</source>
-        <translation>Acceso al proxy</translation>
-    </message>
-    <message>
-        <source>Log file</source>
-        <translation>Archivo de registro</translation>
-    </message>
-    <message>
-        <source>Container</source>
-        <translation>Contenedor</translation>
-    </message>
-    <message>
-        <source>Read-only commands, run over ssh, if need be with sudo</source>
-        <translation>Comandos de solo lectura por ssh, con sudo si hace falta</translation>
-    </message>
-    <message>
-        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
-        <translation>Introduzca la ruta completa de un registro que pueda leer. Suele requerir el grupo adm.</translation>
-    </message>
-    <message>
-        <source>Enter something like %1</source>
-        <translation>Introduzca algo como %1</translation>
-    </message>
-</context>
-<context>
     <name>Accessibility</name>
     <message>
         <source>%1: from %2 to %3</source>
@@ -3558,10 +3507,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         </translation>
     </message>
     <message>
-        <source>Check again</source>
-        <translation>Volver a comprobar</translation>
-    </message>
-    <message>
         <source>Does this apply to your cluster: %1?</source>
         <translation>¿Se aplica esto a su clúster: %1?</translation>
     </message>
@@ -3688,6 +3633,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Plan the Restore</source>
         <translation>Planificar la restauración</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Comprobar ahora</translation>
     </message>
 </context>
 <context>
@@ -3931,6 +3880,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Checking a possible problem.</source>
         <translation>Comprobando un posible problema.</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Leyendo este momento…</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4079,6 +4032,26 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
         <translation>El servidor se ejecuta en Docker, así que Rollcall ha cambiado los campos y comandos de arriba. Revíselos y vuelva a autorizarlos.</translation>
     </message>
+    <message>
+        <source>Access log</source>
+        <translation>Registro de acceso</translation>
+    </message>
+    <message>
+        <source>The access log is on this computer</source>
+        <translation>El registro de acceso está en este equipo</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>Opcional: Rollcall lo busca</translation>
+    </message>
+    <message>
+        <source>Rollcall reads only that file. Enter a user to let it log in to the hosts too.</source>
+        <translation>Rollcall solo lee ese archivo. Escriba un usuario para que también entre en los hosts.</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>Introduzca la ruta completa de un registro que pueda leer. Suele requerir el grupo adm.</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4158,6 +4131,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>No se pudo cerrar la sesión. Ciérrela en Perfil &gt; Seguridad.</translation>
+    </message>
+    <message>
+        <source>The login works.</source>
+        <translation>El inicio de sesión funciona.</translation>
+    </message>
+    <message>
+        <source>The token works.</source>
+        <translation>El token funciona.</translation>
     </message>
 </context>
 <context>
@@ -4752,6 +4733,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Its test alert failed (%1): %2</source>
         <translation>Su alerta de prueba falló (%1): %2</translation>
     </message>
+    <message>
+        <source>It needs its own ssh key and the host keys to read the access log, and to find out why a node is down.</source>
+        <translation>Necesita su propia clave ssh y las claves de host para leer el registro de acceso y averiguar por qué cayó un nodo.</translation>
+    </message>
 </context>
 <context>
     <name>RecorderQuestion</name>
@@ -5146,14 +5131,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Publica en %1/%2</translation>
     </message>
     <message>
-        <source>Needs ssh to the proxy, or a local file</source>
-        <translation>Necesita ssh al proxy o un archivo local</translation>
-    </message>
-    <message>
-        <source>Read and understood</source>
-        <translation>Leído y reconocido</translation>
-    </message>
-    <message>
         <source>Needs a login</source>
         <translation>Necesita un inicio de sesión</translation>
     </message>
@@ -5162,20 +5139,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Canary</translation>
     </message>
     <message>
-        <source>Access log</source>
-        <translation>Registro de acceso</translation>
-    </message>
-    <message>
         <source>Settings, plugins, jobs and the log</source>
         <translation>Ajustes, plugins, tareas y el registro</translation>
     </message>
     <message>
         <source>Whether posting works, even when nobody posts</source>
         <translation>Si se puede publicar, aunque nadie publique</translation>
-    </message>
-    <message>
-        <source>Which requests of users succeed or fail</source>
-        <translation>Qué solicitudes de los usuarios funcionan o fallan</translation>
     </message>
     <message>
         <source>Whether users reach the server</source>
@@ -5188,6 +5157,34 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Read in the container of %1, over ssh</source>
         <translation>Se lee en el contenedor de %1, por ssh</translation>
+    </message>
+    <message>
+        <source>The access log needs the proxy&apos;s address</source>
+        <translation>El registro de acceso necesita la dirección del proxy</translation>
+    </message>
+    <message>
+        <source>The access log needs a login on the proxy</source>
+        <translation>El registro de acceso necesita una cuenta en el proxy</translation>
+    </message>
+    <message>
+        <source>The access log has not been read yet</source>
+        <translation>El registro de acceso aún no se ha leído</translation>
+    </message>
+    <message>
+        <source>The access log is being read</source>
+        <translation>El registro de acceso se está leyendo</translation>
+    </message>
+    <message>
+        <source>The access log needs your consent</source>
+        <translation>El registro de acceso necesita su autorización</translation>
+    </message>
+    <message>
+        <source>Access log: %1</source>
+        <translation>Registro de acceso: %1</translation>
+    </message>
+    <message>
+        <source>Why a node is down; which requests of users fail</source>
+        <translation>Por qué cayó un nodo; qué solicitudes fallan</translation>
     </message>
 </context>
 <context>
@@ -6382,9 +6379,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>The member lists name addresses that cannot be matched with {nodes}.</source>
         <translation>Las listas de miembros contienen direcciones que no se pueden asociar con {nodes}.</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>{nodes} does not see {peer} yet.</source>
-        <translation>{nodes} aún no ve a {peer}.</translation>
+        <translation>
+            <numerusform>{nodes} aún no ve a {peer}.</numerusform>
+            <numerusform>{nodes} aún no ven a {peer}.</numerusform>
+        </translation>
     </message>
     <message>
         <source>{peer} does not see {nodes} yet.</source>
@@ -10872,10 +10872,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <translation>no hay datos recientes de {nodes}</translation>
     </message>
     <message>
-        <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Después elija «Sondear ahora» o reinicie Rollcall. Una contraseña rechazada se retiene, porque repetirla bloquearía la cuenta.</translation>
-    </message>
-    <message>
         <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
         <translation>Asigne el mismo valor a ClusterSettings.ClusterName en todos los nodos y reinícielos.</translation>
     </message>
@@ -12501,10 +12497,6 @@ Muchas idle: reduzca los pools de los nodos; muchas active: busque consultas len
     <message>
         <source>The new container exists and is stopped.</source>
         <translation>El nuevo contenedor existe y está detenido.</translation>
-    </message>
-    <message>
-        <source>The new image can stay.</source>
-        <translation>La nueva imagen puede quedarse.</translation>
     </message>
     <message>
         <source>The next start makes a new container from this image. The volumes stay.</source>
@@ -16629,10 +16621,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Vea cómo terminó el contenedor. El código 137 indica un cierre forzado, a menudo por memoria o por una sonda fallida.</translation>
     </message>
     <message>
-        <source>The server says: “{words}” ({count}×)</source>
-        <translation>El servidor indica: «{words}» ({count}×)</translation>
-    </message>
-    <message>
         <source>A setting of the plugin is probably missing. Check the one that the error names, then enable the plugin again.</source>
         <translation>Probablemente falta un ajuste del plugin. Revise el que indica el error y vuelva a activar el plugin.</translation>
     </message>
@@ -20345,6 +20333,320 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
         <translation>Rollcall no pudo leerlo, así que los pasos usan el único PostgreSQL de este host.</translation>
     </message>
+    <message>
+        <source>the cluster has no open problems beyond those that other checks report</source>
+        <translation>el clúster no tiene más problemas abiertos que los que indican otras comprobaciones</translation>
+    </message>
+    <message>
+        <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
+        <translation>{file} apenas contiene éxitos, así que quizá solo registre errores; solo se evaluaron sus errores de servidor</translation>
+    </message>
+    <message>
+        <source>{file} shows version {version}; its metrics were not judged</source>
+        <translation>{file} indica la versión {version}; sus métricas no se evaluaron</translation>
+    </message>
+    <message>
+        <source>settings read from {file}: {count}</source>
+        <translation>ajustes leídos de {file}: {count}</translation>
+    </message>
+    <message>
+        <source>The log of {node} ends at {time} UTC.</source>
+        <translation>El registro de {node} termina a las {time} UTC.</translation>
+    </message>
+    <message>
+        <source>Resolved: {finding}</source>
+        <translation>Resuelto: {finding}</translation>
+    </message>
+    <message>
+        <source>The checks found no problem when this was collected.</source>
+        <translation>Las comprobaciones no encontraron ningún problema durante la recopilación.</translation>
+    </message>
+    <message>
+        <source>These files hold nothing that can be judged.</source>
+        <translation>Estos archivos no contienen nada que se pueda evaluar.</translation>
+    </message>
+    <message>
+        <source>The problems in these files were last logged over a week before their end, apart from isolated or routine errors.</source>
+        <translation>Salvo errores aislados o habituales, los problemas de estos archivos se registraron por última vez más de una semana antes de su final.</translation>
+    </message>
+    <message>
+        <source>Some files were not read; the others show no problem.</source>
+        <translation>Algunos archivos no se leyeron; los demás no muestran ningún problema.</translation>
+    </message>
+    <message>
+        <source>{words} (once on {nodes})</source>
+        <translation>{words} (una vez en {nodes})</translation>
+    </message>
+    <message>
+        <source>{words} ({count} times on {nodes})</source>
+        <translation>{words} ({count} veces en {nodes})</translation>
+    </message>
+    <message>
+        <source>these files show only one isolated error</source>
+        <translation>estos archivos solo muestran un error aislado</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors or warnings but prove no lasting failure</source>
+        <translation>estos archivos tienen {count} errores o advertencias, pero no prueban un fallo duradero</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors but prove no lasting failure</source>
+        <translation>estos archivos tienen {count} errores, pero no prueban un fallo duradero</translation>
+    </message>
+    <message>
+        <source>1 of {total} log entries was not understood; see {place}</source>
+        <translation>no se entendió 1 de {total} entradas de registro; vea {place}</translation>
+    </message>
+    <message>
+        <source>{count} of {total} log entries were not understood; see {place}</source>
+        <translation>no se entendieron {count} de {total} entradas de registro; vea {place}</translation>
+    </message>
+    <message>
+        <source>UTC is assumed for the times without a zone in {files}</source>
+        <translation>se supone UTC para las horas sin zona de {files}</translation>
+    </message>
+    <message>
+        <source>1 log entry was not understood</source>
+        <translation>no se entendió 1 entrada de registro</translation>
+    </message>
+    <message>
+        <source>{count} log entries were not understood</source>
+        <translation>no se entendieron {count} entradas de registro</translation>
+    </message>
+    <message>
+        <source>{clause} ({count} with signs of a failure)</source>
+        <translation>{clause} ({count} con indicios de un fallo)</translation>
+    </message>
+    <message>
+        <source>These files cannot be judged: {why}.</source>
+        <translation>Estos archivos no se pueden evaluar: {why}.</translation>
+    </message>
+    <message>
+        <source>These files show nothing wrong.</source>
+        <translation>Estos archivos no muestran nada anómalo.</translation>
+    </message>
+    <message>
+        <source>{clause}; the others show nothing wrong.</source>
+        <translation>{clause}; el resto no muestra nada anómalo.</translation>
+    </message>
+    <message>
+        <source>It began when the version changed from {before} to {after}.</source>
+        <translation>Empezó al cambiar la versión de {before} a {after}.</translation>
+    </message>
+    <message>
+        <source>Still failing when collected: one path has failed since {time}, and no other was tried.</source>
+        <translation>Seguía fallando al recopilar: una ruta falla desde las {time} y no se intentó ninguna otra.</translation>
+    </message>
+    <message>
+        <source>Not working when collected: no request has succeeded since {time}.</source>
+        <translation>No funcionaba al recopilar: ninguna solicitud ha tenido éxito desde las {time}.</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, just before the log ends</source>
+        <translation>lo que había fallado funcionó a las {time}, justo antes del final del registro</translation>
+    </message>
+    <message>
+        <source>Still failing when collected</source>
+        <translation>Seguía fallando al recopilar</translation>
+    </message>
+    <message>
+        <source>Not working when collected</source>
+        <translation>No funcionaba al recopilar</translation>
+    </message>
+    <message>
+        <source>Not running on {nodes} when collected</source>
+        <translation>No se ejecutaba en {nodes} al recopilar</translation>
+    </message>
+    <message>
+        <source>Still failing when the server was shut down at {time}</source>
+        <translation>Seguía fallando cuando se apagó el servidor a las {time}</translation>
+    </message>
+    <message>
+        <source>{clause}; the files do not say since when.</source>
+        <translation>{clause}; los archivos no indican desde cuándo.</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC or earlier.</source>
+        <translation>{clause}, desde las {time} UTC o antes.</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC.</source>
+        <translation>{clause}, desde las {time} UTC.</translation>
+    </message>
+    <message>
+        <source>Not running when collected: the server was shut down at {time}.</source>
+        <translation>No se ejecutaba al recopilar: el servidor se apagó a las {time}.</translation>
+    </message>
+    <message>
+        <source>a server was shut down at {time}, and nothing succeeds after that</source>
+        <translation>se apagó un servidor a las {time} y después nada tiene éxito</translation>
+    </message>
+    <message>
+        <source>the start at {time} is not seen to finish</source>
+        <translation>no se ve terminar el arranque de las {time}</translation>
+    </message>
+    <message>
+        <source>most of the last requests failed or were refused</source>
+        <translation>la mayoría de las últimas solicitudes fallaron o se rechazaron</translation>
+    </message>
+    <message>
+        <source>a request succeeded at {time}</source>
+        <translation>una solicitud tuvo éxito a las {time}</translation>
+    </message>
+    <message>
+        <source>the start at {time} succeeded, and no error follows</source>
+        <translation>el arranque de las {time} tuvo éxito y no le sigue ningún error</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, after the last error</source>
+        <translation>una tarea tuvo éxito a las {time}, después del último error</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, and no error follows</source>
+        <translation>lo que había fallado funcionó a las {time} y no le sigue ningún error</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, but no later success is logged</source>
+        <translation>lo que había fallado funcionó a las {time}, pero no consta ningún éxito posterior</translation>
+    </message>
+    <message>
+        <source>the last request that succeeded was at {time}</source>
+        <translation>la última solicitud con éxito fue a las {time}</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, but no successful request is logged</source>
+        <translation>una tarea tuvo éxito a las {time}, pero no consta ninguna solicitud con éxito</translation>
+    </message>
+    <message>
+        <source>no successful request is logged</source>
+        <translation>no consta ninguna solicitud con éxito</translation>
+    </message>
+    <message>
+        <source>the errors have ceased, but what failed is not seen to succeed</source>
+        <translation>los errores han cesado, pero no se ve funcionar lo que fallaba</translation>
+    </message>
+    <message>
+        <source>every node passed its checks</source>
+        <translation>todos los nodos superaron sus comprobaciones</translation>
+    </message>
+    <message>
+        <source>too little was understood</source>
+        <translation>se entendió demasiado poco</translation>
+    </message>
+    <message>
+        <source>Working when collected: {why}.</source>
+        <translation>Funcionaba al recopilar: {why}.</translation>
+    </message>
+    <message>
+        <source>Cannot tell whether it worked when collected: {why}.</source>
+        <translation>No se puede saber si funcionaba al recopilar: {why}.</translation>
+    </message>
+    <message>
+        <source>suspected by {by}</source>
+        <translation>bajo sospecha de {by}</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation>activo</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} disagrees</source>
+        <translation>
+            <numerusform>{by} discrepa</numerusform>
+            <numerusform>{by} discrepan</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejoined</source>
+        <translation>
+            <numerusform>{nodes} se reincorporó</numerusform>
+            <numerusform>{nodes} se reincorporaron</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} left for planned work</source>
+        <translation>
+            <numerusform>{nodes} salió por un trabajo planificado</numerusform>
+            <numerusform>{nodes} salieron por un trabajo planificado</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stopped answering</source>
+        <translation>
+            <numerusform>{nodes} dejó de responder</numerusform>
+            <numerusform>{nodes} dejaron de responder</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspected {nodes}</source>
+        <translation>
+            <numerusform>{by} sospechó de {nodes}</numerusform>
+            <numerusform>{by} sospecharon de {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} lost sight of each other</source>
+        <translation>{nodes} perdieron el contacto entre sí</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lost {nodes}</source>
+        <translation>
+            <numerusform>{by} perdió el contacto con {nodes}</numerusform>
+            <numerusform>{by} perdieron el contacto con {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the only attempt failed</source>
+        <translation>falló el único intento</translation>
+    </message>
+    <message>
+        <source>the last {attempts} attempts failed</source>
+        <translation>fallaron los últimos {attempts} intentos</translation>
+    </message>
+    <message>
+        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
+        <translation>Después elija «Comprobar ahora» o reinicie Rollcall. Una contraseña rechazada se retiene, porque repetirla bloquearía la cuenta.</translation>
+    </message>
+    <message>
+        <source>a test user cannot log in</source>
+        <translation>un usuario de prueba no puede iniciar sesión</translation>
+    </message>
+    <message>
+        <source>a test user cannot log out</source>
+        <translation>un usuario de prueba no puede cerrar sesión</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s profile does not load</source>
+        <translation>el perfil de un usuario de prueba no se carga</translation>
+    </message>
+    <message>
+        <source>a test user cannot open their channel</source>
+        <translation>un usuario de prueba no puede abrir su canal</translation>
+    </message>
+    <message>
+        <source>a test user cannot join a channel</source>
+        <translation>un usuario de prueba no puede unirse a un canal</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s posts fail</source>
+        <translation>los mensajes de un usuario de prueba fallan</translation>
+    </message>
+    <message>
+        <source>{clause} ({got}; expected: {expected})</source>
+        <translation>{clause} ({got}; se esperaba: {expected})</translation>
+    </message>
+    <message>
+        <source>not asked through the proxy</source>
+        <translation>sin consultar a través del proxy</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is no longer supported</source>
+        <translation>la versión de {nodes} ya no tiene soporte</translation>
+    </message>
+    <message>
+        <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
+        <translation>{node} es el líder y tiene JobSettings.RunScheduler desactivado, por lo que no se programan tareas periódicas.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20676,10 +20978,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Las comprobaciones generales se superaron. No se comprobaron los ajustes ni el almacenamiento de este producto.</translation>
     </message>
     <message>
-        <source>Check Again</source>
-        <translation>Volver a comprobar</translation>
-    </message>
-    <message>
         <source>This server fails some checks.</source>
         <translation>Este servidor no supera algunas comprobaciones.</translation>
     </message>
@@ -20691,24 +20989,20 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>All checks for a single server passed.</source>
         <translation>Se superaron todas las comprobaciones para un servidor único.</translation>
     </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Comprobar ahora</translation>
+    </message>
 </context>
 <context>
-    <name>rollcall::BeliefLegend</name>
+    <name>rollcall::BeliefModel</name>
     <message>
-        <source>Marks: %1</source>
-        <translation>Símbolos: %1</translation>
-    </message>
-    <message>
-        <source>API and gossip differ</source>
-        <translation>API y gossip difieren</translation>
+        <source>%1 sees</source>
+        <translation>%1 ve</translation>
     </message>
 </context>
 <context>
     <name>rollcall::BeliefPanel</name>
-    <message>
-        <source>Findings from the lists</source>
-        <translation>Hallazgos de las listas</translation>
-    </message>
     <message>
         <source>&amp;Edit the cluster…</source>
         <translation>&amp;Editar el clúster…</translation>
@@ -20718,16 +21012,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>El token, el puerto de gossip y la clave de gossip se indican en el archivo del clúster</translation>
     </message>
     <message>
-        <source>API: the row lists the column</source>
-        <translation>API: la fila lista a la columna</translation>
+        <source>Who sees whom</source>
+        <translation>Quién ve a quién</translation>
     </message>
     <message>
-        <source>API and gossip: the row sees the column</source>
-        <translation>API y gossip: la fila ve a la columna</translation>
-    </message>
-    <message>
-        <source>Gossip: what the row reports about the column</source>
-        <translation>Gossip: lo que la fila dice de la columna</translation>
+        <source>What to do</source>
+        <translation>Qué hacer</translation>
     </message>
 </context>
 <context>
@@ -21144,6 +21434,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>No lasting failure found in these files.</source>
         <translation>No se encontró ningún fallo persistente en estos archivos.</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>El hallazgo seleccionado</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Evidencia</translation>
     </message>
 </context>
 <context>
@@ -21985,6 +22283,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Not read: %1</source>
         <translation>Sin leer: %1</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Leyendo este momento…</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionReportView</name>
@@ -22348,12 +22650,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>&amp;Editar el clúster…</translation>
     </message>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>Sondear a&amp;hora</translation>
-    </message>
-    <message>
         <source>&amp;Back to the board</source>
         <translation>Volver al &amp;panel</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>Comprobar a&amp;hora</translation>
     </message>
 </context>
 <context>
@@ -22787,56 +23089,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
 </context>
 <context>
-    <name>rollcall::FindingViewer</name>
-    <message>
-        <source>Show in the Log</source>
-        <translation>Ver en el registro</translation>
-    </message>
-    <message>
-        <source>The selected finding</source>
-        <translation>El hallazgo seleccionado</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Evidencia</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>Qué hacer</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>Comando</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>Copiar el comando del paso %1</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>Comando copiado.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::FindingsModel</name>
-    <message>
-        <source>Reason</source>
-        <translation>Motivo</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>Código</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>Desde</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Evidencia</translation>
-    </message>
-</context>
-<context>
     <name>rollcall::FoundServersView</name>
     <message>
         <source>This is the &amp;proxy</source>
@@ -22926,64 +23178,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
 <context>
     <name>rollcall::GossipPage</name>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>Sondear a&amp;hora</translation>
-    </message>
-    <message>
-        <source>Both</source>
-        <translation>Ambos</translation>
-    </message>
-    <message>
-        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
-        <translation>Mostrar las listas de la API y de la capa de gossip</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Show the nodes listed by each node&apos;s API</source>
-        <translation>Mostrar los nodos que lista la API de cada nodo</translation>
-    </message>
-    <message>
         <source>Gossip</source>
         <translation>Gossip</translation>
-    </message>
-    <message>
-        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
-        <translation>Mostrar los miembros que conoce la capa de gossip de cada nodo, con su estado</translation>
-    </message>
-    <message>
-        <source>&amp;Copy as text</source>
-        <translation>Copiar como te&amp;xto</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices (Ctrl+C)</source>
-        <translation>Copiar frases y matrices (Ctrl+C)</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;Markdown</source>
-        <translation>Copiar como &amp;Markdown</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices for a ticket</source>
-        <translation>Copiar frases y matrices para un ticket</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as text.</source>
-        <translation>Matriz copiada como texto.</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as Markdown.</source>
-        <translation>Matriz copiada como Markdown.</translation>
-    </message>
-    <message>
-        <source>Read every node&apos;s lists now (F5)</source>
-        <translation>Leer ahora las listas de todos los nodos (F5)</translation>
-    </message>
-    <message>
-        <source>Who sees whom</source>
-        <translation>Quién ve a quién</translation>
     </message>
     <message>
         <source>No cluster is open</source>
@@ -23017,35 +23213,37 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>No list is known</source>
         <translation>No se conoce ninguna lista</translation>
     </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>lists known: %1 by API, %2 by gossip</source>
-        <translation>listas conocidas: %1 por API, %2 por gossip</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) of products without lists</source>
-        <translation>
-            <numerusform>%n nodo de un producto sin listas</numerusform>
-            <numerusform>%n nodos de productos sin listas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>en pausa</translation>
-    </message>
     <message>
         <source>who sees whom, members, matrix, split brain, partition</source>
         <translation>quién ve a quién, miembros, matriz, split brain, partición</translation>
     </message>
     <message>
-        <source>Lists to show</source>
-        <translation>Listas que se muestran</translation>
+        <source>Members</source>
+        <translation>Miembros</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Copiar</translation>
+    </message>
+    <message>
+        <source>Copy the members and who sees whom as Markdown</source>
+        <translation>Copiar los miembros y quién ve a quién como Markdown</translation>
+    </message>
+    <message>
+        <source>by API</source>
+        <translation>según la API</translation>
+    </message>
+    <message>
+        <source>by API and gossip</source>
+        <translation>según la API y gossip</translation>
+    </message>
+    <message>
+        <source>by gossip</source>
+        <translation>según gossip</translation>
+    </message>
+    <message>
+        <source>Copied as Markdown.</source>
+        <translation>Copiado como Markdown.</translation>
     </message>
 </context>
 <context>
@@ -23832,36 +24030,16 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Causa</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>Qué hacer</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>Cronología</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>También comprobado</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>Copiar el comando del paso %1</translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>Se ha copiado el comando.</translation>
     </message>
     <message>
         <source>Began</source>
         <translation>Inicio</translation>
     </message>
     <message>
-        <source>Unknown: %1</source>
-        <translation>Desconocido: %1</translation>
-    </message>
-    <message>
-        <source>Checked at the time</source>
-        <translation>Comprobado entonces</translation>
+        <source>Found at the time</source>
+        <translation>Observado en su momento</translation>
     </message>
 </context>
 <context>
@@ -24249,6 +24427,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>The secret was removed. The cluster file still refers to it.</source>
         <translation>Se quitó el secreto. El archivo del clúster aún hace referencia a él.</translation>
+    </message>
+    <message>
+        <source>%1 (in a private file)</source>
+        <translation>%1 (en un archivo privado)</translation>
     </message>
 </context>
 <context>
@@ -24803,10 +24985,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>&amp;Tiempo</translation>
     </message>
     <message>
-        <source>Asking now</source>
-        <translation>Consultando</translation>
-    </message>
-    <message>
         <source>Past</source>
         <translation>Pasado</translation>
     </message>
@@ -24816,6 +24994,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
             <numerusform>%1 – %n crítico</numerusform>
             <numerusform>%1 – %n críticos</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Checking now</source>
+        <translation>Comprobando</translation>
     </message>
 </context>
 <context>
@@ -24906,14 +25088,144 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
 </context>
 <context>
+    <name>rollcall::MembersModel</name>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>Dirección de gossip</translation>
+    </message>
+    <message>
+        <source>The others say</source>
+        <translation>Según los demás</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuración</translation>
+    </message>
+    <message>
+        <source>Last change</source>
+        <translation>Último cambio</translation>
+    </message>
+    <message>
+        <source>No other node</source>
+        <translation>Ningún otro nodo</translation>
+    </message>
+    <message>
+        <source>None seen</source>
+        <translation>Ninguno observado</translation>
+    </message>
+    <message>
+        <source>Rejoined %1</source>
+        <translation>Reincorporado: %1</translation>
+    </message>
+    <message>
+        <source>Left %1</source>
+        <translation>Salió: %1</translation>
+    </message>
+    <message>
+        <source>Lost %1</source>
+        <translation>Perdido: %1</translation>
+    </message>
+    <message>
+        <source>In doubt %1</source>
+        <translation>En duda: %1</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <translation>%1 o antes</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipCard</name>
+    <message>
+        <source>Membership</source>
+        <translation>Pertenencia</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Leyendo el historial…</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before this moment.</source>
+        <translation>No se grabó nada antes de este momento.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>desde %1</translation>
+    </message>
+    <message>
+        <source>last 24 hours</source>
+        <translation>últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>se desconoce</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>miembro</translation>
+    </message>
+    <message>
+        <source>away for planned work</source>
+        <translation>ausente por un trabajo planificado</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>en duda</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>perdido</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3</source>
+        <translation>De %1 a %2: %3</translation>
+    </message>
+    <message>
+        <source>member, but known only in part</source>
+        <translation>miembro, pero observado solo en parte</translation>
+    </message>
+    <message>
+        <source>All %1 nodes</source>
+        <translation>Los %1 nodos</translation>
+    </message>
+    <message>
+        <source>Other %1</source>
+        <translation>Otros %1</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Cambios</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <translation>%1, durante %2</translation>
+    </message>
+    <message>
+        <source>No change was seen.</source>
+        <translation>No se observó ningún cambio.</translation>
+    </message>
+    <message>
+        <source>Earlier changes: %1</source>
+        <translation>Cambios anteriores: %1</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::MissingSecretsCard</name>
     <message>
         <source>Missing secrets</source>
         <translation>Faltan secretos</translation>
-    </message>
-    <message>
-        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
-        <translation>Este clúster necesita secretos que no están en su llavero. Sin llavero, quedan en memoria hasta que Rollcall se cierre.</translation>
     </message>
     <message>
         <source>Store</source>
@@ -24975,6 +25287,22 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>The token for health checks</source>
         <translation>El token de las comprobaciones de estado</translation>
     </message>
+    <message>
+        <source>Secrets in memory</source>
+        <translation>Secretos en memoria</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain.</source>
+        <translation>Este clúster necesita secretos que no están en su llavero.</translation>
+    </message>
+    <message>
+        <source>No keychain holds them, so you must enter them after each start, and commands cannot use them. Private files avoid that. They are not encrypted, but only you can read them.</source>
+        <translation>No están en ningún llavero, así que debe escribirlos en cada inicio y los comandos no pueden usarlos. Los archivos privados lo evitan. No están cifrados, pero solo usted puede leerlos.</translation>
+    </message>
+    <message>
+        <source>Keep in Private Files</source>
+        <translation>Guardar en archivos privados</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -24989,10 +25317,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
 </context>
 <context>
     <name>rollcall::NodePage</name>
-    <message>
-        <source>&amp;Probe now</source>
-        <translation>Sondear a&amp;hora</translation>
-    </message>
     <message>
         <source>Copy as &amp;curl</source>
         <translation>Copiar como &amp;curl</translation>
@@ -25032,10 +25356,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Probes</source>
         <translation>Sondas</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>Comando copiado.</translation>
     </message>
     <message>
         <source>Facts</source>
@@ -25153,6 +25473,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Probes and A&amp;nswers</source>
         <translation>Sondas y &amp;respuestas</translation>
     </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>Comprobar a&amp;hora</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeProblemsCard</name>
@@ -25163,10 +25487,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Reasons</source>
         <translation>Motivos</translation>
-    </message>
-    <message>
-        <source>Show the differences</source>
-        <translation>Mostrar las diferencias</translation>
     </message>
     <message>
         <source>Show the probe</source>
@@ -25605,9 +25925,23 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Paquete</translation>
     </message>
     <message>
-        <source>Copied the command.</source>
-        <translation>Comando copiado.</translation>
+        <source>Copy Command</source>
+        <translation>Copiar comando</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::ProblemChooser</name>
+    <message>
+        <source>Problem</source>
+        <translation>Problema</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProblemView</name>
     <message>
         <source>What there was to do</source>
         <translation>Qué había que hacer</translation>
@@ -25615,10 +25949,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>What to do</source>
         <translation>Qué hacer</translation>
-    </message>
-    <message>
-        <source>Copy Command</source>
-        <translation>Copiar comando</translation>
     </message>
     <message>
         <source>More details</source>
@@ -25631,16 +25961,9 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
             <numerusform>%n comprobaciones más</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>rollcall::ProblemChooser</name>
     <message>
-        <source>Problem</source>
-        <translation>Problema</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>Copied the command.</source>
+        <translation>Comando copiado.</translation>
     </message>
 </context>
 <context>
@@ -25711,6 +26034,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Recording of %1, not live. It holds only one moment: %2.</source>
         <translation>Grabación de %1, no en vivo. Solo contiene un momento: %2.</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live. The moment chosen below is still being read.</source>
+        <translation>Grabación de %1, no en directo. Aún se está leyendo el momento elegido abajo.</translation>
     </message>
 </context>
 <context>
@@ -25941,6 +26268,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Try Again</source>
         <translation>Reintentar</translation>
     </message>
+    <message>
+        <source>%1 runs on this machine too. If the machine fails, nobody is alerted. Choose another machine, or add a heartbeat.</source>
+        <translation>%1 también se ejecuta en esta máquina. Si falla, nadie recibe la alerta. Elija otra máquina o añada una señal de vida.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
@@ -25951,6 +26282,21 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
         <translation>El grabador usa un formato más reciente. Actualice Rollcall en este equipo.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderStanding</name>
+    <message>
+        <source>It stops when its user logs out.</source>
+        <translation>Se detiene cuando su usuario cierra la sesión.</translation>
+    </message>
+    <message>
+        <source>It would fail together with %1.</source>
+        <translation>Fallaría junto con %1.</translation>
+    </message>
+    <message>
+        <source>It cannot log in to %1.</source>
+        <translation>No puede iniciar sesión en %1.</translation>
     </message>
 </context>
 <context>
@@ -26125,10 +26471,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Introducir un secreto</translation>
     </message>
     <message>
-        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
-        <translation>Pegue el valor de «%1». Reemplaza de inmediato al del llavero. Si no hay llavero, queda en memoria hasta que se cierre Rollcall.</translation>
-    </message>
-    <message>
         <source>Token, password or key</source>
         <translation>Token, contraseña o clave</translation>
     </message>
@@ -26143,6 +26485,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Not stored: %1</source>
         <translation>No se guardó: %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the old one right away.</source>
+        <translation>Pegue el valor de «%1». Reemplaza de inmediato al anterior.</translation>
     </message>
 </context>
 <context>
@@ -26465,10 +26811,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Si falta alguno, péguelo también.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
-        <translation>El secreto se guarda en el llavero, nunca en el archivo. Si no hay llavero, Rollcall lo pide en cada inicio, así que conserve una copia.</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>Se omite el proxy: no se puede supervisar a través de un host de salto ni con una clave fijada propia.</translation>
     </message>
@@ -26507,6 +26849,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>One %1 server without a licence.</source>
         <translation>Un servidor %1 sin licencia.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
+        <translation>El secreto se guarda en el llavero, nunca en el archivo. Si no hay llavero, Accesos ofrece guardarlo en un archivo privado.</translation>
     </message>
 </context>
 <context>
@@ -26620,10 +26966,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Its service is not running</source>
         <translation>Su servicio no está en marcha</translation>
-    </message>
-    <message>
-        <source>It stops when its user logs out</source>
-        <translation>Se detiene cuando su usuario cierra la sesión</translation>
     </message>
 </context>
 <context>
@@ -26908,17 +27250,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>This step is not safe now. Nothing was run.</source>
         <translation>Este paso no es seguro ahora. No se ejecutó nada.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::StepsView</name>
-    <message>
-        <source>What to do</source>
-        <translation>Qué hacer</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>También comprobado</translation>
     </message>
 </context>
 <context>
@@ -27266,9 +27597,22 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Events in this range</source>
         <translation>Eventos de este periodo</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>none</source>
+        <translation>ninguno</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>Umbral de goroutines</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold</source>
+        <translation>&amp;Umbral</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Aplicar</translation>
+    </message>
     <message>
         <source>This is a recording: its threshold cannot be changed.</source>
         <translation>Es una grabación: no se puede cambiar su umbral.</translation>
@@ -27285,6 +27629,9 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>now</source>
         <translation>ahora</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
     <message>
         <source>Last %1</source>
         <translation>Desde hace %1</translation>
@@ -27312,22 +27659,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Move to now and stay there</source>
         <translation>Mostrar siempre los últimos valores</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>ninguno</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>Umbral de goroutines</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>&amp;Umbral</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>Aplicar</translation>
     </message>
     <message>
         <source>&amp;Charts</source>
@@ -27871,10 +28202,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>&amp;Supervisar</translation>
     </message>
     <message>
-        <source>&amp;Probe Now</source>
-        <translation>&amp;Sondear ahora</translation>
-    </message>
-    <message>
         <source>P&amp;ause</source>
         <translation>&amp;Pausar</translation>
     </message>
@@ -27961,6 +28288,10 @@ Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cu
     <message>
         <source>&amp;Close File</source>
         <translation>&amp;Cerrar archivo</translation>
+    </message>
+    <message>
+        <source>&amp;Check Now</source>
+        <translation>&amp;Comprobar ahora</translation>
     </message>
 </context>
 </TS>

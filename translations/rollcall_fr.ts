@@ -129,57 +129,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
-    <name>AccessLogForm</name>
-    <message>
-        <source>Agree and Test</source>
-        <translation>Accepter et tester</translation>
-    </message>
-    <message>
-        <source>The log is on this computer</source>
-        <translation>Le journal est sur cet ordinateur</translation>
-    </message>
-    <message>
-        <source>Optional: Rollcall looks for it</source>
-        <translation>Facultatif : Rollcall le cherche</translation>
-    </message>
-    <message>
-        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
-        <translation>Rollcall compte les requêtes dans le journal de nginx, HAProxy, Apache ou Caddy. Il ne conserve ni adresse, ni nom, ni paramètre.</translation>
-    </message>
-    <message>
-        <source>Public address</source>
-        <translation>Adresse publique</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>L’adresse qu’ouvrent les utilisateurs. S’il y a un jeton, il y est aussi envoyé.</translation>
-    </message>
-    <message>
-        <source>Proxy&apos;s login</source>
-        <translation>Compte du proxy</translation>
-    </message>
-    <message>
-        <source>Log file</source>
-        <translation>Fichier journal</translation>
-    </message>
-    <message>
-        <source>Container</source>
-        <translation>Conteneur</translation>
-    </message>
-    <message>
-        <source>Read-only commands, run over ssh, if need be with sudo</source>
-        <translation>Commandes en lecture seule via ssh, avec sudo au besoin</translation>
-    </message>
-    <message>
-        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
-        <translation>Saisissez le chemin complet d’un journal que vous pouvez lire. Il faut en général le groupe adm.</translation>
-    </message>
-    <message>
-        <source>Enter something like %1</source>
-        <translation>Saisissez par exemple %1</translation>
-    </message>
-</context>
-<context>
     <name>Accessibility</name>
     <message>
         <source>%1: from %2 to %3</source>
@@ -3558,10 +3507,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         </translation>
     </message>
     <message>
-        <source>Check again</source>
-        <translation>Vérifier à nouveau</translation>
-    </message>
-    <message>
         <source>Does this apply to your cluster: %1?</source>
         <translation>Votre cluster est-il concerné : %1 ?</translation>
     </message>
@@ -3688,6 +3633,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Plan the Restore</source>
         <translation>Planifier la restauration</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Vérifier maintenant</translation>
     </message>
 </context>
 <context>
@@ -3931,6 +3880,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Checking a possible problem.</source>
         <translation>Vérification d’un problème possible.</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Lecture de cet instant…</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4079,6 +4032,26 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
         <translation>Le serveur tourne sous Docker&#xa0;: Rollcall a donc modifié les champs et les commandes ci-dessus. Vérifiez-les, puis acceptez de nouveau.</translation>
     </message>
+    <message>
+        <source>Access log</source>
+        <translation>Journal d’accès</translation>
+    </message>
+    <message>
+        <source>The access log is on this computer</source>
+        <translation>Le journal d’accès est sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>Facultatif : Rollcall le cherche</translation>
+    </message>
+    <message>
+        <source>Rollcall reads only that file. Enter a user to let it log in to the hosts too.</source>
+        <translation>Rollcall ne lit que ce fichier. Saisissez un utilisateur pour qu’il se connecte aussi aux hôtes.</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>Saisissez le chemin complet d’un journal que vous pouvez lire. Il faut en général le groupe adm.</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4158,6 +4131,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>La déconnexion a échoué. Fermez la session sous Profil &gt; Sécurité.</translation>
+    </message>
+    <message>
+        <source>The login works.</source>
+        <translation>Les identifiants fonctionnent.</translation>
+    </message>
+    <message>
+        <source>The token works.</source>
+        <translation>Le jeton fonctionne.</translation>
     </message>
 </context>
 <context>
@@ -4752,6 +4733,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Its test alert failed (%1): %2</source>
         <translation>Son alerte de test a échoué (%1)&#xa0;: %2</translation>
     </message>
+    <message>
+        <source>It needs its own ssh key and the host keys to read the access log, and to find out why a node is down.</source>
+        <translation>Il lui faut sa propre clé ssh et les clés d’hôte pour lire le journal d’accès et trouver pourquoi un nœud est en panne.</translation>
+    </message>
 </context>
 <context>
     <name>RecorderQuestion</name>
@@ -5146,14 +5131,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Publie dans %1/%2</translation>
     </message>
     <message>
-        <source>Needs ssh to the proxy, or a local file</source>
-        <translation>Nécessite ssh vers le proxy, ou un fichier local</translation>
-    </message>
-    <message>
-        <source>Read and understood</source>
-        <translation>Lu et reconnu</translation>
-    </message>
-    <message>
         <source>Needs a login</source>
         <translation>Nécessite un identifiant</translation>
     </message>
@@ -5162,20 +5139,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Canari</translation>
     </message>
     <message>
-        <source>Access log</source>
-        <translation>Journal d’accès</translation>
-    </message>
-    <message>
         <source>Settings, plugins, jobs and the log</source>
         <translation>Paramètres, plugins, tâches et journal</translation>
     </message>
     <message>
         <source>Whether posting works, even when nobody posts</source>
         <translation>Si la publication fonctionne, même quand personne ne publie</translation>
-    </message>
-    <message>
-        <source>Which requests of users succeed or fail</source>
-        <translation>Quelles requêtes des utilisateurs réussissent ou échouent</translation>
     </message>
     <message>
         <source>Whether users reach the server</source>
@@ -5188,6 +5157,34 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Read in the container of %1, over ssh</source>
         <translation>Lue dans le conteneur de %1, par ssh</translation>
+    </message>
+    <message>
+        <source>The access log needs the proxy&apos;s address</source>
+        <translation>Le journal d’accès nécessite l’adresse du proxy</translation>
+    </message>
+    <message>
+        <source>The access log needs a login on the proxy</source>
+        <translation>Le journal d’accès nécessite un compte sur le proxy</translation>
+    </message>
+    <message>
+        <source>The access log has not been read yet</source>
+        <translation>Le journal d’accès n’a pas encore été lu</translation>
+    </message>
+    <message>
+        <source>The access log is being read</source>
+        <translation>Le journal d’accès est lu en continu</translation>
+    </message>
+    <message>
+        <source>The access log needs your consent</source>
+        <translation>Le journal d’accès nécessite votre accord</translation>
+    </message>
+    <message>
+        <source>Access log: %1</source>
+        <translation>Journal d’accès : %1</translation>
+    </message>
+    <message>
+        <source>Why a node is down; which requests of users fail</source>
+        <translation>Pourquoi un nœud est en panne ; quelles requêtes échouent</translation>
     </message>
 </context>
 <context>
@@ -6382,9 +6379,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>The member lists name addresses that cannot be matched with {nodes}.</source>
         <translation>Les listes de membres contiennent des adresses impossibles à associer à {nodes}.</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>{nodes} does not see {peer} yet.</source>
-        <translation>{peer} n’est pas encore vu par {nodes}.</translation>
+        <translation>
+            <numerusform>{nodes} ne voit pas encore {peer}.</numerusform>
+            <numerusform>{nodes} ne voient pas encore {peer}.</numerusform>
+        </translation>
     </message>
     <message>
         <source>{peer} does not see {nodes} yet.</source>
@@ -10872,10 +10872,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
         <translation>aucune information récente sur {nodes}</translation>
     </message>
     <message>
-        <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Choisissez ensuite « Sonder maintenant » ou relancez Rollcall. Un mot de passe refusé est retenu, car le répéter verrouillerait le compte.</translation>
-    </message>
-    <message>
         <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
         <translation>Donnez la même valeur à ClusterSettings.ClusterName sur tous les nœuds, puis redémarrez-les.</translation>
     </message>
@@ -12501,10 +12497,6 @@ Beaucoup de idle : réduisez les pools des nœuds ; beaucoup de active : cherche
     <message>
         <source>The new container exists and is stopped.</source>
         <translation>Le nouveau conteneur existe et est arrêté.</translation>
-    </message>
-    <message>
-        <source>The new image can stay.</source>
-        <translation>La nouvelle image peut rester.</translation>
     </message>
     <message>
         <source>The next start makes a new container from this image. The volumes stay.</source>
@@ -16629,10 +16621,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Regardez comment le conteneur s’est arrêté. Le code 137 signifie qu’il a été tué, souvent faute de mémoire ou après l’échec d’une sonde.</translation>
     </message>
     <message>
-        <source>The server says: “{words}” ({count}×)</source>
-        <translation>Le serveur indique&#xa0;: «&#xa0;{words}&#xa0;» ({count}×)</translation>
-    </message>
-    <message>
         <source>A setting of the plugin is probably missing. Check the one that the error names, then enable the plugin again.</source>
         <translation>Il manque probablement un paramètre du plugin. Vérifiez celui que cite l’erreur, puis réactivez le plugin.</translation>
     </message>
@@ -20345,6 +20333,320 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
         <translation>Rollcall n’a pas pu le lire&#xa0;; les étapes utilisent donc le seul PostgreSQL de cet hôte.</translation>
     </message>
+    <message>
+        <source>the cluster has no open problems beyond those that other checks report</source>
+        <translation>le cluster n’a aucun problème en cours hormis ceux que signalent d’autres vérifications</translation>
+    </message>
+    <message>
+        <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
+        <translation>{file} ne contient presque aucun succès, donc peut-être que les erreurs ; seules ses erreurs serveur ont été évaluées</translation>
+    </message>
+    <message>
+        <source>{file} shows version {version}; its metrics were not judged</source>
+        <translation>{file} indique la version {version} ; ses métriques n’ont pas été évaluées</translation>
+    </message>
+    <message>
+        <source>settings read from {file}: {count}</source>
+        <translation>paramètres lus dans {file} : {count}</translation>
+    </message>
+    <message>
+        <source>The log of {node} ends at {time} UTC.</source>
+        <translation>Le journal de {node} se termine à {time} UTC.</translation>
+    </message>
+    <message>
+        <source>Resolved: {finding}</source>
+        <translation>Résolu : {finding}</translation>
+    </message>
+    <message>
+        <source>The checks found no problem when this was collected.</source>
+        <translation>Les contrôles n’ont trouvé aucun problème lors de la collecte.</translation>
+    </message>
+    <message>
+        <source>These files hold nothing that can be judged.</source>
+        <translation>Ces fichiers ne contiennent rien qui puisse être évalué.</translation>
+    </message>
+    <message>
+        <source>The problems in these files were last logged over a week before their end, apart from isolated or routine errors.</source>
+        <translation>Hormis des erreurs isolées ou courantes, les problèmes de ces fichiers ont été consignés pour la dernière fois plus d’une semaine avant leur fin.</translation>
+    </message>
+    <message>
+        <source>Some files were not read; the others show no problem.</source>
+        <translation>Certains fichiers n’ont pas été lus ; les autres ne montrent aucun problème.</translation>
+    </message>
+    <message>
+        <source>{words} (once on {nodes})</source>
+        <translation>{words} (une fois sur {nodes})</translation>
+    </message>
+    <message>
+        <source>{words} ({count} times on {nodes})</source>
+        <translation>{words} ({count} fois sur {nodes})</translation>
+    </message>
+    <message>
+        <source>these files show only one isolated error</source>
+        <translation>ces fichiers ne montrent qu’une erreur isolée</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors or warnings but prove no lasting failure</source>
+        <translation>ces fichiers contiennent {count} erreurs ou avertissements, mais ne prouvent aucune panne durable</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors but prove no lasting failure</source>
+        <translation>ces fichiers contiennent {count} erreurs, mais ne prouvent aucune panne durable</translation>
+    </message>
+    <message>
+        <source>1 of {total} log entries was not understood; see {place}</source>
+        <translation>1 entrée de journal sur {total} n’a pas été comprise ; voir {place}</translation>
+    </message>
+    <message>
+        <source>{count} of {total} log entries were not understood; see {place}</source>
+        <translation>{count} entrées de journal sur {total} n’ont pas été comprises ; voir {place}</translation>
+    </message>
+    <message>
+        <source>UTC is assumed for the times without a zone in {files}</source>
+        <translation>les heures sans fuseau de {files} sont supposées en UTC</translation>
+    </message>
+    <message>
+        <source>1 log entry was not understood</source>
+        <translation>1 entrée de journal n’a pas été comprise</translation>
+    </message>
+    <message>
+        <source>{count} log entries were not understood</source>
+        <translation>{count} entrées de journal n’ont pas été comprises</translation>
+    </message>
+    <message>
+        <source>{clause} ({count} with signs of a failure)</source>
+        <translation>{clause} (dont {count} avec des signes de panne)</translation>
+    </message>
+    <message>
+        <source>These files cannot be judged: {why}.</source>
+        <translation>Ces fichiers ne peuvent pas être évalués : {why}.</translation>
+    </message>
+    <message>
+        <source>These files show nothing wrong.</source>
+        <translation>Ces fichiers ne montrent rien d’anormal.</translation>
+    </message>
+    <message>
+        <source>{clause}; the others show nothing wrong.</source>
+        <translation>{clause} ; le reste ne montre rien d’anormal.</translation>
+    </message>
+    <message>
+        <source>It began when the version changed from {before} to {after}.</source>
+        <translation>Cela a commencé au passage de la version {before} à la version {after}.</translation>
+    </message>
+    <message>
+        <source>Still failing when collected: one path has failed since {time}, and no other was tried.</source>
+        <translation>Toujours en échec lors de la collecte : un chemin échoue depuis {time}, et aucun autre n’a été essayé.</translation>
+    </message>
+    <message>
+        <source>Not working when collected: no request has succeeded since {time}.</source>
+        <translation>Hors service lors de la collecte : aucune requête n’a réussi depuis {time}.</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, just before the log ends</source>
+        <translation>ce qui avait échoué a réussi à {time}, juste avant la fin du journal</translation>
+    </message>
+    <message>
+        <source>Still failing when collected</source>
+        <translation>Toujours en échec lors de la collecte</translation>
+    </message>
+    <message>
+        <source>Not working when collected</source>
+        <translation>Hors service lors de la collecte</translation>
+    </message>
+    <message>
+        <source>Not running on {nodes} when collected</source>
+        <translation>À l’arrêt sur {nodes} lors de la collecte</translation>
+    </message>
+    <message>
+        <source>Still failing when the server was shut down at {time}</source>
+        <translation>Toujours en échec à l’arrêt du serveur, à {time}</translation>
+    </message>
+    <message>
+        <source>{clause}; the files do not say since when.</source>
+        <translation>{clause} ; les fichiers ne disent pas depuis quand.</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC or earlier.</source>
+        <translation>{clause}, depuis {time} UTC ou plus tôt.</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC.</source>
+        <translation>{clause}, depuis {time} UTC.</translation>
+    </message>
+    <message>
+        <source>Not running when collected: the server was shut down at {time}.</source>
+        <translation>À l’arrêt lors de la collecte : le serveur a été arrêté à {time}.</translation>
+    </message>
+    <message>
+        <source>a server was shut down at {time}, and nothing succeeds after that</source>
+        <translation>un serveur a été arrêté à {time}, et plus rien ne réussit ensuite</translation>
+    </message>
+    <message>
+        <source>the start at {time} is not seen to finish</source>
+        <translation>on ne voit pas la fin du démarrage de {time}</translation>
+    </message>
+    <message>
+        <source>most of the last requests failed or were refused</source>
+        <translation>la plupart des dernières requêtes ont échoué ou ont été refusées</translation>
+    </message>
+    <message>
+        <source>a request succeeded at {time}</source>
+        <translation>une requête a réussi à {time}</translation>
+    </message>
+    <message>
+        <source>the start at {time} succeeded, and no error follows</source>
+        <translation>le démarrage de {time} a réussi, et aucune erreur ne suit</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, after the last error</source>
+        <translation>une tâche a réussi à {time}, après la dernière erreur</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, and no error follows</source>
+        <translation>ce qui avait échoué a réussi à {time}, et aucune erreur ne suit</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, but no later success is logged</source>
+        <translation>ce qui avait échoué a réussi à {time}, mais aucun succès ultérieur n’est consigné</translation>
+    </message>
+    <message>
+        <source>the last request that succeeded was at {time}</source>
+        <translation>la dernière requête réussie date de {time}</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, but no successful request is logged</source>
+        <translation>une tâche a réussi à {time}, mais aucune requête réussie n’est consignée</translation>
+    </message>
+    <message>
+        <source>no successful request is logged</source>
+        <translation>aucune requête réussie n’est consignée</translation>
+    </message>
+    <message>
+        <source>the errors have ceased, but what failed is not seen to succeed</source>
+        <translation>les erreurs ont cessé, mais on ne voit pas réussir ce qui échouait</translation>
+    </message>
+    <message>
+        <source>every node passed its checks</source>
+        <translation>chaque nœud a réussi ses contrôles</translation>
+    </message>
+    <message>
+        <source>too little was understood</source>
+        <translation>trop peu de choses ont été comprises</translation>
+    </message>
+    <message>
+        <source>Working when collected: {why}.</source>
+        <translation>Fonctionnait lors de la collecte : {why}.</translation>
+    </message>
+    <message>
+        <source>Cannot tell whether it worked when collected: {why}.</source>
+        <translation>Impossible de dire si cela fonctionnait lors de la collecte : {why}.</translation>
+    </message>
+    <message>
+        <source>suspected by {by}</source>
+        <translation>suspecté par {by}</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation>actif</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} disagrees</source>
+        <translation>
+            <numerusform>{by} le conteste</numerusform>
+            <numerusform>{by} le contestent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejoined</source>
+        <translation>
+            <numerusform>{nodes} a réintégré le cluster</numerusform>
+            <numerusform>{nodes} ont réintégré le cluster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} left for planned work</source>
+        <translation>
+            <numerusform>{nodes} est sorti pour une intervention planifiée</numerusform>
+            <numerusform>{nodes} sont sortis pour une intervention planifiée</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stopped answering</source>
+        <translation>
+            <numerusform>{nodes} a cessé de répondre</numerusform>
+            <numerusform>{nodes} ont cessé de répondre</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspected {nodes}</source>
+        <translation>
+            <numerusform>{by} a suspecté {nodes}</numerusform>
+            <numerusform>{by} ont suspecté {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} lost sight of each other</source>
+        <translation>{nodes} se sont perdus de vue</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lost {nodes}</source>
+        <translation>
+            <numerusform>{by} a perdu le contact avec {nodes}</numerusform>
+            <numerusform>{by} ont perdu le contact avec {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the only attempt failed</source>
+        <translation>la seule tentative a échoué</translation>
+    </message>
+    <message>
+        <source>the last {attempts} attempts failed</source>
+        <translation>les {attempts} dernières tentatives ont échoué</translation>
+    </message>
+    <message>
+        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
+        <translation>Choisissez ensuite « Vérifier maintenant » ou relancez Rollcall. Un mot de passe refusé est retenu, car le répéter verrouillerait le compte.</translation>
+    </message>
+    <message>
+        <source>a test user cannot log in</source>
+        <translation>un utilisateur de test ne peut pas se connecter</translation>
+    </message>
+    <message>
+        <source>a test user cannot log out</source>
+        <translation>un utilisateur de test ne peut pas se déconnecter</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s profile does not load</source>
+        <translation>le profil d’un utilisateur de test ne se charge pas</translation>
+    </message>
+    <message>
+        <source>a test user cannot open their channel</source>
+        <translation>un utilisateur de test ne peut pas ouvrir son canal</translation>
+    </message>
+    <message>
+        <source>a test user cannot join a channel</source>
+        <translation>un utilisateur de test ne peut pas rejoindre un canal</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s posts fail</source>
+        <translation>les messages d’un utilisateur de test échouent</translation>
+    </message>
+    <message>
+        <source>{clause} ({got}; expected: {expected})</source>
+        <translation>{clause} ({got} ; attendu : {expected})</translation>
+    </message>
+    <message>
+        <source>not asked through the proxy</source>
+        <translation>pas d’interrogation via le proxy</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is no longer supported</source>
+        <translation>la version de {nodes} n’est plus prise en charge</translation>
+    </message>
+    <message>
+        <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
+        <translation>{node} est le leader et JobSettings.RunScheduler y est désactivé : aucune tâche récurrente n’est donc planifiée.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20676,10 +20978,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Les vérifications générales ont réussi. Les réglages et le stockage de ce produit n’ont pas été vérifiés.</translation>
     </message>
     <message>
-        <source>Check Again</source>
-        <translation>Vérifier à nouveau</translation>
-    </message>
-    <message>
         <source>This server fails some checks.</source>
         <translation>Ce serveur échoue à certaines vérifications.</translation>
     </message>
@@ -20691,24 +20989,20 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>All checks for a single server passed.</source>
         <translation>Toutes les vérifications pour un serveur unique ont réussi.</translation>
     </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Vérifier maintenant</translation>
+    </message>
 </context>
 <context>
-    <name>rollcall::BeliefLegend</name>
+    <name>rollcall::BeliefModel</name>
     <message>
-        <source>Marks: %1</source>
-        <translation>Symboles&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>API and gossip differ</source>
-        <translation>API et gossip divergent</translation>
+        <source>%1 sees</source>
+        <translation>%1 voit</translation>
     </message>
 </context>
 <context>
     <name>rollcall::BeliefPanel</name>
-    <message>
-        <source>Findings from the lists</source>
-        <translation>Constats tirés des listes</translation>
-    </message>
     <message>
         <source>&amp;Edit the cluster…</source>
         <translation>Mo&amp;difier le cluster…</translation>
@@ -20718,16 +21012,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Le fichier de cluster définit le jeton, le port gossip et la clé gossip</translation>
     </message>
     <message>
-        <source>API: the row lists the column</source>
-        <translation>API&#xa0;: la ligne liste la colonne</translation>
+        <source>Who sees whom</source>
+        <translation>Qui voit qui</translation>
     </message>
     <message>
-        <source>API and gossip: the row sees the column</source>
-        <translation>API et gossip&#xa0;: la ligne voit la colonne</translation>
-    </message>
-    <message>
-        <source>Gossip: what the row reports about the column</source>
-        <translation>Gossip&#xa0;: ce que la ligne dit de la colonne</translation>
+        <source>What to do</source>
+        <translation>Que faire</translation>
     </message>
 </context>
 <context>
@@ -21144,6 +21434,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>No lasting failure found in these files.</source>
         <translation>Aucune panne durable trouvée dans ces fichiers.</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>Constat sélectionné</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Preuves</translation>
     </message>
 </context>
 <context>
@@ -21985,6 +22283,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Not read: %1</source>
         <translation>Non lu : %1</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Lecture de cet instant…</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionReportView</name>
@@ -22348,12 +22650,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Mo&amp;difier le cluster…</translation>
     </message>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>So&amp;nder</translation>
-    </message>
-    <message>
         <source>&amp;Back to the board</source>
         <translation>&amp;Retour au tableau de bord</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>Vérifier mainte&amp;nant</translation>
     </message>
 </context>
 <context>
@@ -22787,56 +23089,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
 </context>
 <context>
-    <name>rollcall::FindingViewer</name>
-    <message>
-        <source>Show in the Log</source>
-        <translation>Voir le journal</translation>
-    </message>
-    <message>
-        <source>The selected finding</source>
-        <translation>Constat sélectionné</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Preuves</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>Que faire</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>Commande</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>Copier la commande de l’étape %1</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>Commande copiée.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::FindingsModel</name>
-    <message>
-        <source>Reason</source>
-        <translation>Motif</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>Code</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>Depuis</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Preuves</translation>
-    </message>
-</context>
-<context>
     <name>rollcall::FoundServersView</name>
     <message>
         <source>This is the &amp;proxy</source>
@@ -22926,64 +23178,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
 <context>
     <name>rollcall::GossipPage</name>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>So&amp;nder</translation>
-    </message>
-    <message>
-        <source>Both</source>
-        <translation>Les deux</translation>
-    </message>
-    <message>
-        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
-        <translation>Afficher les listes de l’API et de la couche gossip</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Show the nodes listed by each node&apos;s API</source>
-        <translation>Afficher les nœuds listés par l’API de chaque nœud</translation>
-    </message>
-    <message>
         <source>Gossip</source>
         <translation>Gossip</translation>
-    </message>
-    <message>
-        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
-        <translation>Afficher les membres connus de la couche gossip de chaque nœud, avec leur état</translation>
-    </message>
-    <message>
-        <source>&amp;Copy as text</source>
-        <translation>Copier en te&amp;xte</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices (Ctrl+C)</source>
-        <translation>Copier les phrases et les matrices (Ctrl+C)</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;Markdown</source>
-        <translation>Copier en &amp;Markdown</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices for a ticket</source>
-        <translation>Copier les phrases et les matrices pour un ticket</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as text.</source>
-        <translation>Matrice copiée en texte.</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as Markdown.</source>
-        <translation>Matrice copiée en Markdown.</translation>
-    </message>
-    <message>
-        <source>Read every node&apos;s lists now (F5)</source>
-        <translation>Lire maintenant les listes de tous les nœuds (F5)</translation>
-    </message>
-    <message>
-        <source>Who sees whom</source>
-        <translation>Qui voit qui</translation>
     </message>
     <message>
         <source>No cluster is open</source>
@@ -23017,35 +23213,37 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>No list is known</source>
         <translation>Aucune liste connue</translation>
     </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n nœud</numerusform>
-            <numerusform>%n nœuds</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>lists known: %1 by API, %2 by gossip</source>
-        <translation>listes connues&#xa0;: %1 par API, %2 par gossip</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) of products without lists</source>
-        <translation>
-            <numerusform>%n nœud d’un produit sans liste</numerusform>
-            <numerusform>%n nœuds de produits sans liste</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>en pause</translation>
-    </message>
     <message>
         <source>who sees whom, members, matrix, split brain, partition</source>
         <translation>qui voit qui, membres, matrice, split brain, partition</translation>
     </message>
     <message>
-        <source>Lists to show</source>
-        <translation>Listes à afficher</translation>
+        <source>Members</source>
+        <translation>Membres</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Copier</translation>
+    </message>
+    <message>
+        <source>Copy the members and who sees whom as Markdown</source>
+        <translation>Copier les membres et « Qui voit qui » en Markdown</translation>
+    </message>
+    <message>
+        <source>by API</source>
+        <translation>selon l’API</translation>
+    </message>
+    <message>
+        <source>by API and gossip</source>
+        <translation>selon l’API et le gossip</translation>
+    </message>
+    <message>
+        <source>by gossip</source>
+        <translation>selon le gossip</translation>
+    </message>
+    <message>
+        <source>Copied as Markdown.</source>
+        <translation>Copié en Markdown.</translation>
     </message>
 </context>
 <context>
@@ -23832,36 +24030,16 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Cause</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>Que faire</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>Chronologie</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>Également vérifié</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>Copier la commande de l’étape %1</translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>La commande a été copiée.</translation>
     </message>
     <message>
         <source>Began</source>
         <translation>Début</translation>
     </message>
     <message>
-        <source>Unknown: %1</source>
-        <translation>Inconnu&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Checked at the time</source>
-        <translation>Vérifié à ce moment-là</translation>
+        <source>Found at the time</source>
+        <translation>Constaté à ce moment-là</translation>
     </message>
 </context>
 <context>
@@ -24249,6 +24427,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>The secret was removed. The cluster file still refers to it.</source>
         <translation>Le secret a été supprimé. Le fichier de cluster y fait toujours référence.</translation>
+    </message>
+    <message>
+        <source>%1 (in a private file)</source>
+        <translation>%1 (dans un fichier privé)</translation>
     </message>
 </context>
 <context>
@@ -24803,10 +24985,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>&amp;Temps</translation>
     </message>
     <message>
-        <source>Asking now</source>
-        <translation>Interrogation en cours</translation>
-    </message>
-    <message>
         <source>Past</source>
         <translation>Passé</translation>
     </message>
@@ -24816,6 +24994,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
             <numerusform>%1 – %n critique</numerusform>
             <numerusform>%1 – %n critiques</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Checking now</source>
+        <translation>Vérification en cours</translation>
     </message>
 </context>
 <context>
@@ -24906,14 +25088,144 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
 </context>
 <context>
+    <name>rollcall::MembersModel</name>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>Adresse gossip</translation>
+    </message>
+    <message>
+        <source>The others say</source>
+        <translation>Selon les autres</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>Last change</source>
+        <translation>Dernier changement</translation>
+    </message>
+    <message>
+        <source>No other node</source>
+        <translation>Aucun autre nœud</translation>
+    </message>
+    <message>
+        <source>None seen</source>
+        <translation>Aucun observé</translation>
+    </message>
+    <message>
+        <source>Rejoined %1</source>
+        <translation>Réintégré : %1</translation>
+    </message>
+    <message>
+        <source>Left %1</source>
+        <translation>Sorti : %1</translation>
+    </message>
+    <message>
+        <source>Lost %1</source>
+        <translation>Perdu : %1</translation>
+    </message>
+    <message>
+        <source>In doubt %1</source>
+        <translation>Incertain : %1</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <translation>%1 ou plus tôt</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipCard</name>
+    <message>
+        <source>Membership</source>
+        <translation>Appartenance</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Lecture de l’historique…</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before this moment.</source>
+        <translation>Rien n’a été enregistré avant ce moment.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>depuis %1</translation>
+    </message>
+    <message>
+        <source>last 24 hours</source>
+        <translation>dernières 24 heures</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>membre</translation>
+    </message>
+    <message>
+        <source>away for planned work</source>
+        <translation>absent pour une intervention planifiée</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>incertain</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>perdu</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3</source>
+        <translation>De %1 à %2 : %3</translation>
+    </message>
+    <message>
+        <source>member, but known only in part</source>
+        <translation>membre, mais observé en partie seulement</translation>
+    </message>
+    <message>
+        <source>All %1 nodes</source>
+        <translation>Les %1 nœuds</translation>
+    </message>
+    <message>
+        <source>Other %1</source>
+        <translation>%1 autres</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Changements</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <translation>%1, pendant %2</translation>
+    </message>
+    <message>
+        <source>No change was seen.</source>
+        <translation>Aucun changement n’a été observé.</translation>
+    </message>
+    <message>
+        <source>Earlier changes: %1</source>
+        <translation>Changements antérieurs : %1</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::MissingSecretsCard</name>
     <message>
         <source>Missing secrets</source>
         <translation>Secrets manquants</translation>
-    </message>
-    <message>
-        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
-        <translation>Ce cluster a besoin de secrets absents de votre trousseau. Sans trousseau, ils restent en mémoire jusqu’à l’arrêt de Rollcall.</translation>
     </message>
     <message>
         <source>Store</source>
@@ -24975,6 +25287,22 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>The token for health checks</source>
         <translation>Le jeton des contrôles de santé</translation>
     </message>
+    <message>
+        <source>Secrets in memory</source>
+        <translation>Secrets en mémoire</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain.</source>
+        <translation>Ce cluster a besoin de secrets absents de votre trousseau.</translation>
+    </message>
+    <message>
+        <source>No keychain holds them, so you must enter them after each start, and commands cannot use them. Private files avoid that. They are not encrypted, but only you can read them.</source>
+        <translation>Aucun trousseau ne les conserve : il faut les saisir à chaque lancement, et les commandes ne peuvent pas s’en servir. Des fichiers privés évitent cela. Ils ne sont pas chiffrés, mais vous seul pouvez les lire.</translation>
+    </message>
+    <message>
+        <source>Keep in Private Files</source>
+        <translation>Conserver dans des fichiers privés</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -24989,10 +25317,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
 </context>
 <context>
     <name>rollcall::NodePage</name>
-    <message>
-        <source>&amp;Probe now</source>
-        <translation>So&amp;nder</translation>
-    </message>
     <message>
         <source>Copy as &amp;curl</source>
         <translation>Copier en &amp;curl</translation>
@@ -25032,10 +25356,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Probes</source>
         <translation>Sondes</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>Commande copiée.</translation>
     </message>
     <message>
         <source>Facts</source>
@@ -25153,6 +25473,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Probes and A&amp;nswers</source>
         <translation>Sondes et &amp;réponses</translation>
     </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>Vérifier mainte&amp;nant</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeProblemsCard</name>
@@ -25163,10 +25487,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Reasons</source>
         <translation>Motifs</translation>
-    </message>
-    <message>
-        <source>Show the differences</source>
-        <translation>Afficher les différences</translation>
     </message>
     <message>
         <source>Show the probe</source>
@@ -25605,9 +25925,23 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Diagnostic</translation>
     </message>
     <message>
-        <source>Copied the command.</source>
-        <translation>Commande copiée.</translation>
+        <source>Copy Command</source>
+        <translation>Copier la commande</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::ProblemChooser</name>
+    <message>
+        <source>Problem</source>
+        <translation>Problème</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProblemView</name>
     <message>
         <source>What there was to do</source>
         <translation>Ce qu’il fallait faire</translation>
@@ -25615,10 +25949,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>What to do</source>
         <translation>Que faire</translation>
-    </message>
-    <message>
-        <source>Copy Command</source>
-        <translation>Copier la commande</translation>
     </message>
     <message>
         <source>More details</source>
@@ -25631,16 +25961,9 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
             <numerusform>%n autres vérifications</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>rollcall::ProblemChooser</name>
     <message>
-        <source>Problem</source>
-        <translation>Problème</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1 : %2</translation>
+        <source>Copied the command.</source>
+        <translation>Commande copiée.</translation>
     </message>
 </context>
 <context>
@@ -25711,6 +26034,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Recording of %1, not live. It holds only one moment: %2.</source>
         <translation>Enregistrement de %1, en différé. Il ne contient qu’un seul instant&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live. The moment chosen below is still being read.</source>
+        <translation>Enregistrement de %1, pas en direct. Le moment choisi ci-dessous est en cours de lecture.</translation>
     </message>
 </context>
 <context>
@@ -25941,6 +26268,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Try Again</source>
         <translation>Réessayer</translation>
     </message>
+    <message>
+        <source>%1 runs on this machine too. If the machine fails, nobody is alerted. Choose another machine, or add a heartbeat.</source>
+        <translation>%1 tourne aussi sur cette machine. Si elle tombe en panne, personne n’est alerté. Choisissez une autre machine ou ajoutez un signal de vie.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
@@ -25951,6 +26282,21 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
         <translation>L’enregistreur utilise un format plus récent. Mettez Rollcall à niveau sur cet ordinateur.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderStanding</name>
+    <message>
+        <source>It stops when its user logs out.</source>
+        <translation>Il s’arrête quand son utilisateur se déconnecte.</translation>
+    </message>
+    <message>
+        <source>It would fail together with %1.</source>
+        <translation>Il tomberait en panne en même temps que %1.</translation>
+    </message>
+    <message>
+        <source>It cannot log in to %1.</source>
+        <translation>Il ne peut pas se connecter à %1.</translation>
     </message>
 </context>
 <context>
@@ -26125,10 +26471,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Saisir un secret</translation>
     </message>
     <message>
-        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
-        <translation>Collez la valeur de «&#xa0;%1&#xa0;». Elle remplace aussitôt celle du trousseau. Sans trousseau, elle reste en mémoire jusqu’à la fermeture de Rollcall.</translation>
-    </message>
-    <message>
         <source>Token, password or key</source>
         <translation>Jeton, mot de passe ou clé</translation>
     </message>
@@ -26143,6 +26485,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Not stored: %1</source>
         <translation>Non enregistré&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the old one right away.</source>
+        <translation>Collez la valeur de « %1 ». Elle remplace aussitôt l’ancienne.</translation>
     </message>
 </context>
 <context>
@@ -26465,10 +26811,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>S’il en manque un, collez-le aussi.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
-        <translation>Le secret est conservé dans le trousseau, jamais dans le fichier. Sans trousseau, Rollcall le demande à chaque lancement&#xa0;: gardez-en une copie.</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>Le proxy est omis&#xa0;: il ne peut pas être surveillé via un bastion ni avec sa propre clé épinglée.</translation>
     </message>
@@ -26507,6 +26849,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>One %1 server without a licence.</source>
         <translation>Un serveur %1 sans licence.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
+        <translation>Le secret est conservé dans le trousseau, jamais dans le fichier. Sans trousseau, la page Accès propose de le garder dans un fichier privé.</translation>
     </message>
 </context>
 <context>
@@ -26620,10 +26966,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Its service is not running</source>
         <translation>Son service ne tourne pas</translation>
-    </message>
-    <message>
-        <source>It stops when its user logs out</source>
-        <translation>Il s’arrête quand son utilisateur se déconnecte</translation>
     </message>
 </context>
 <context>
@@ -26908,17 +27250,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>This step is not safe now. Nothing was run.</source>
         <translation>Cette étape n’est pas sûre pour l’instant. Rien n’a été exécuté.</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::StepsView</name>
-    <message>
-        <source>What to do</source>
-        <translation>Que faire</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>Également vérifié</translation>
     </message>
 </context>
 <context>
@@ -27266,12 +27597,25 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Events in this range</source>
         <translation>Événements de cette période</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>none</source>
+        <translation>aucun</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>Seuil de goroutines</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold</source>
+        <translation>Seu&amp;il</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Définir</translation>
+    </message>
     <message>
         <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Ceci est un enregistrement&#xa0;: son seuil n’est pas modifiable.</translation>
+        <translation>Ceci est un enregistrement : son seuil n’est pas modifiable.</translation>
     </message>
     <message>
         <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
@@ -27285,6 +27629,9 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>now</source>
         <translation>maintenant</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
     <message>
         <source>Last %1</source>
         <translation>Depuis %1</translation>
@@ -27312,22 +27659,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Move to now and stay there</source>
         <translation>Toujours afficher les dernières valeurs</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>aucun</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>Seuil de goroutines</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>Seu&amp;il</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>Définir</translation>
     </message>
     <message>
         <source>&amp;Charts</source>
@@ -27871,10 +28202,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>&amp;Surveillance</translation>
     </message>
     <message>
-        <source>&amp;Probe Now</source>
-        <translation>&amp;Sonder maintenant</translation>
-    </message>
-    <message>
         <source>P&amp;ause</source>
         <translation>&amp;Pause</translation>
     </message>
@@ -27961,6 +28288,10 @@ Logiciel libre&#xa0;: GNU General Public License, version 3 ou ultérieure. Ni c
     <message>
         <source>&amp;Close File</source>
         <translation>&amp;Fermer le fichier</translation>
+    </message>
+    <message>
+        <source>&amp;Check Now</source>
+        <translation>&amp;Vérifier maintenant</translation>
     </message>
 </context>
 </TS>

@@ -129,57 +129,6 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
-    <name>AccessLogForm</name>
-    <message>
-        <source>Agree and Test</source>
-        <translation>同意してテスト</translation>
-    </message>
-    <message>
-        <source>The log is on this computer</source>
-        <translation>ログはこのコンピューターにある</translation>
-    </message>
-    <message>
-        <source>Optional: Rollcall looks for it</source>
-        <translation>任意: Rollcallが探します</translation>
-    </message>
-    <message>
-        <source>Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, name or query.</source>
-        <translation>Rollcallはnginx、HAProxy、Apache、Caddyのログのリクエストを数えます。アドレス、名前、クエリは保存しません。</translation>
-    </message>
-    <message>
-        <source>Public address</source>
-        <translation>公開アドレス</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>ユーザーが開くアドレスです。トークンがある場合は、ここにも送信されます。</translation>
-    </message>
-    <message>
-        <source>Proxy&apos;s login</source>
-        <translation>プロキシのログイン</translation>
-    </message>
-    <message>
-        <source>Log file</source>
-        <translation>ログファイル</translation>
-    </message>
-    <message>
-        <source>Container</source>
-        <translation>コンテナー</translation>
-    </message>
-    <message>
-        <source>Read-only commands, run over ssh, if need be with sudo</source>
-        <translation>sshで実行する読み取り専用コマンド（必要ならsudo）</translation>
-    </message>
-    <message>
-        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
-        <translation>読み取り可能なログのフルパスを入力してください。通常はadmグループが必要です。</translation>
-    </message>
-    <message>
-        <source>Enter something like %1</source>
-        <translation>%1 のように入力してください</translation>
-    </message>
-</context>
-<context>
     <name>Accessibility</name>
     <message>
         <source>%1: from %2 to %3</source>
@@ -3551,10 +3500,6 @@ Or, after step 1 and mmctl auth login:</source>
         </translation>
     </message>
     <message>
-        <source>Check again</source>
-        <translation>再チェック</translation>
-    </message>
-    <message>
         <source>Does this apply to your cluster: %1?</source>
         <translation>このクラスターに該当しますか: %1</translation>
     </message>
@@ -3681,6 +3626,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Plan the Restore</source>
         <translation>復元を計画</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>今すぐチェック</translation>
     </message>
 </context>
 <context>
@@ -3921,6 +3870,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Checking a possible problem.</source>
         <translation>問題がないか確認中です。</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>この時点を読み込み中…</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4069,6 +4022,26 @@ Or, after step 1 and mmctl auth login:</source>
         <source>The server runs in Docker, so Rollcall has changed the fields and commands above. Check them, and agree again.</source>
         <translation>サーバーが Docker で動作しているため、上の項目とコマンドを変更しました。確認して、もう一度同意してください。</translation>
     </message>
+    <message>
+        <source>Access log</source>
+        <translation>アクセスログ</translation>
+    </message>
+    <message>
+        <source>The access log is on this computer</source>
+        <translation>アクセスログはこのコンピューターにある</translation>
+    </message>
+    <message>
+        <source>Optional: Rollcall looks for it</source>
+        <translation>任意: Rollcallが探します</translation>
+    </message>
+    <message>
+        <source>Rollcall reads only that file. Enter a user to let it log in to the hosts too.</source>
+        <translation>Rollcallはこのファイルだけを読み取ります。ホストにもログインさせるには、ユーザーを入力してください。</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
+        <translation>読み取り可能なログのフルパスを入力してください。通常はadmグループが必要です。</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -4147,6 +4120,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>ログアウトに失敗しました。「プロフィール &gt; セキュリティ」でセッションを終了してください。</translation>
+    </message>
+    <message>
+        <source>The login works.</source>
+        <translation>ログインできました。</translation>
+    </message>
+    <message>
+        <source>The token works.</source>
+        <translation>トークンは有効です。</translation>
     </message>
 </context>
 <context>
@@ -4734,6 +4715,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Its test alert failed (%1): %2</source>
         <translation>テストアラートに失敗しました（%1）: %2</translation>
     </message>
+    <message>
+        <source>It needs its own ssh key and the host keys to read the access log, and to find out why a node is down.</source>
+        <translation>アクセスログの読み取りとノード停止の原因調査には、レコーダー専用のssh鍵とホスト鍵が必要です。</translation>
+    </message>
 </context>
 <context>
     <name>RecorderQuestion</name>
@@ -5128,14 +5113,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>%1/%2 に投稿</translation>
     </message>
     <message>
-        <source>Needs ssh to the proxy, or a local file</source>
-        <translation>プロキシへのssh、またはローカルファイルが必要</translation>
-    </message>
-    <message>
-        <source>Read and understood</source>
-        <translation>読み取りと解析に成功</translation>
-    </message>
-    <message>
         <source>Needs a login</source>
         <translation>ログインが必要</translation>
     </message>
@@ -5144,20 +5121,12 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>カナリア</translation>
     </message>
     <message>
-        <source>Access log</source>
-        <translation>アクセスログ</translation>
-    </message>
-    <message>
         <source>Settings, plugins, jobs and the log</source>
         <translation>設定、プラグイン、ジョブ、ログ</translation>
     </message>
     <message>
         <source>Whether posting works, even when nobody posts</source>
         <translation>誰も投稿していないときでも投稿できるか</translation>
-    </message>
-    <message>
-        <source>Which requests of users succeed or fail</source>
-        <translation>ユーザーのリクエストの成否</translation>
     </message>
     <message>
         <source>Whether users reach the server</source>
@@ -5170,6 +5139,34 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Read in the container of %1, over ssh</source>
         <translation>%1 のコンテナー内で読み取り（ssh 経由）</translation>
+    </message>
+    <message>
+        <source>The access log needs the proxy&apos;s address</source>
+        <translation>アクセスログにはプロキシのアドレスが必要</translation>
+    </message>
+    <message>
+        <source>The access log needs a login on the proxy</source>
+        <translation>アクセスログにはプロキシへのログインが必要</translation>
+    </message>
+    <message>
+        <source>The access log has not been read yet</source>
+        <translation>アクセスログはまだ読み取られていません</translation>
+    </message>
+    <message>
+        <source>The access log is being read</source>
+        <translation>アクセスログを読み取っています</translation>
+    </message>
+    <message>
+        <source>The access log needs your consent</source>
+        <translation>アクセスログには同意が必要です</translation>
+    </message>
+    <message>
+        <source>Access log: %1</source>
+        <translation>アクセスログ: %1</translation>
+    </message>
+    <message>
+        <source>Why a node is down; which requests of users fail</source>
+        <translation>ノード停止の理由と、失敗したリクエスト</translation>
     </message>
 </context>
 <context>
@@ -6349,9 +6346,11 @@ Or, after step 1 and mmctl auth login:</source>
         <source>The member lists name addresses that cannot be matched with {nodes}.</source>
         <translation>メンバーリストのアドレスを{nodes}と対応付けられません。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>{nodes} does not see {peer} yet.</source>
-        <translation>{nodes}はまだ{peer}を認識していません。</translation>
+        <translation>
+            <numerusform>{nodes}はまだ{peer}を認識していません。</numerusform>
+        </translation>
     </message>
     <message>
         <source>{peer} does not see {nodes} yet.</source>
@@ -10686,10 +10685,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <translation>{nodes}の最近の情報はありません</translation>
     </message>
     <message>
-        <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>その後「今すぐチェック」を選ぶか、Rollcallを再起動します。繰り返すとアカウントがロックされるため、拒否されたパスワードの再送は控えます。</translation>
-    </message>
-    <message>
         <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
         <translation>すべてのノードで ClusterSettings.ClusterName を同じ値に設定し、再起動してください。</translation>
     </message>
@@ -12310,10 +12305,6 @@ idle が多い: ノードのプールを小さくします; active が多い: �
     <message>
         <source>The new container exists and is stopped.</source>
         <translation>新しいコンテナーが存在し、停止しています。</translation>
-    </message>
-    <message>
-        <source>The new image can stay.</source>
-        <translation>新しいイメージは残して構いません。</translation>
     </message>
     <message>
         <source>The next start makes a new container from this image. The volumes stay.</source>
@@ -16424,10 +16415,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>コンテナの終了状況を確認してください。終了コード 137 は強制終了を示し、多くはメモリ不足かプローブの失敗が原因です。</translation>
     </message>
     <message>
-        <source>The server says: “{words}” ({count}×)</source>
-        <translation>サーバーのメッセージ：「{words}」（{count} 回）</translation>
-    </message>
-    <message>
         <source>A setting of the plugin is probably missing. Check the one that the error names, then enable the plugin again.</source>
         <translation>プラグインの設定が不足している可能性があります。エラーに示された設定を確認し、再度有効にしてください。</translation>
     </message>
@@ -20119,6 +20106,314 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Rollcall could not read this, so the steps take the only PostgreSQL on this host.</source>
         <translation>読み取れなかったため、このホスト上の唯一のPostgreSQLを対象にします。</translation>
     </message>
+    <message>
+        <source>the cluster has no open problems beyond those that other checks report</source>
+        <translation>他のチェックが報告したもの以外に、クラスターに未解決の問題はありません</translation>
+    </message>
+    <message>
+        <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
+        <translation>{file} には成功がほとんどなく、エラーのみを記録している可能性があります。サーバーエラーのみを判定しました</translation>
+    </message>
+    <message>
+        <source>{file} shows version {version}; its metrics were not judged</source>
+        <translation>{file} のバージョンは {version} です。そのメトリクスは判定していません</translation>
+    </message>
+    <message>
+        <source>settings read from {file}: {count}</source>
+        <translation>{file} から読み取った設定: {count} 件</translation>
+    </message>
+    <message>
+        <source>The log of {node} ends at {time} UTC.</source>
+        <translation>{node} のログは {time} UTC で終わっています。</translation>
+    </message>
+    <message>
+        <source>Resolved: {finding}</source>
+        <translation>解消済み: {finding}</translation>
+    </message>
+    <message>
+        <source>The checks found no problem when this was collected.</source>
+        <translation>収集時のチェックでは問題は見つかりませんでした。</translation>
+    </message>
+    <message>
+        <source>These files hold nothing that can be judged.</source>
+        <translation>これらのファイルには判定できる内容がありません。</translation>
+    </message>
+    <message>
+        <source>The problems in these files were last logged over a week before their end, apart from isolated or routine errors.</source>
+        <translation>単発のエラーや日常的なエラーを除き、問題が最後に記録されたのはファイルの末尾より1週間以上前です。</translation>
+    </message>
+    <message>
+        <source>Some files were not read; the others show no problem.</source>
+        <translation>一部のファイルは読み取っていません。その他のファイルに問題は見られません。</translation>
+    </message>
+    <message>
+        <source>{words} (once on {nodes})</source>
+        <translation>{words}（{nodes} で1回）</translation>
+    </message>
+    <message>
+        <source>{words} ({count} times on {nodes})</source>
+        <translation>{words}（{nodes} で{count}回）</translation>
+    </message>
+    <message>
+        <source>these files show only one isolated error</source>
+        <translation>これらのファイルには単発のエラーが1件あるだけです</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors or warnings but prove no lasting failure</source>
+        <translation>これらのファイルには{count}件のエラーまたは警告がありますが、継続的な障害の証拠はありません</translation>
+    </message>
+    <message>
+        <source>these files have {count} errors but prove no lasting failure</source>
+        <translation>これらのファイルには{count}件のエラーがありますが、継続的な障害の証拠はありません</translation>
+    </message>
+    <message>
+        <source>1 of {total} log entries was not understood; see {place}</source>
+        <translation>{total}件のログエントリのうち1件を解釈できませんでした。{place} を参照してください</translation>
+    </message>
+    <message>
+        <source>{count} of {total} log entries were not understood; see {place}</source>
+        <translation>{total}件のログエントリのうち{count}件を解釈できませんでした。{place} を参照してください</translation>
+    </message>
+    <message>
+        <source>UTC is assumed for the times without a zone in {files}</source>
+        <translation>{files} のタイムゾーンのない時刻は UTC とみなしています</translation>
+    </message>
+    <message>
+        <source>1 log entry was not understood</source>
+        <translation>1件のログエントリを解釈できませんでした</translation>
+    </message>
+    <message>
+        <source>{count} log entries were not understood</source>
+        <translation>{count}件のログエントリを解釈できませんでした</translation>
+    </message>
+    <message>
+        <source>{clause} ({count} with signs of a failure)</source>
+        <translation>{clause}（うち{count}件に障害の兆候）</translation>
+    </message>
+    <message>
+        <source>These files cannot be judged: {why}.</source>
+        <translation>これらのファイルは判定できません: {why}。</translation>
+    </message>
+    <message>
+        <source>These files show nothing wrong.</source>
+        <translation>これらのファイルに異常は見られません。</translation>
+    </message>
+    <message>
+        <source>{clause}; the others show nothing wrong.</source>
+        <translation>{clause}。その他に異常は見られません。</translation>
+    </message>
+    <message>
+        <source>It began when the version changed from {before} to {after}.</source>
+        <translation>バージョンが {before} から {after} に変わったときに始まりました。</translation>
+    </message>
+    <message>
+        <source>Still failing when collected: one path has failed since {time}, and no other was tried.</source>
+        <translation>収集時も失敗が続いていました: {time} 以降1つのパスが失敗しており、他のパスは試されていません。</translation>
+    </message>
+    <message>
+        <source>Not working when collected: no request has succeeded since {time}.</source>
+        <translation>収集時は動作していませんでした: {time} 以降、成功したリクエストがありません。</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, just before the log ends</source>
+        <translation>失敗していた処理は、ログが終わる直前の {time} に成功しました</translation>
+    </message>
+    <message>
+        <source>Still failing when collected</source>
+        <translation>収集時も失敗が続いていました</translation>
+    </message>
+    <message>
+        <source>Not working when collected</source>
+        <translation>収集時は動作していませんでした</translation>
+    </message>
+    <message>
+        <source>Not running on {nodes} when collected</source>
+        <translation>収集時は {nodes} で稼働していませんでした</translation>
+    </message>
+    <message>
+        <source>Still failing when the server was shut down at {time}</source>
+        <translation>{time} にサーバーが停止された時点でも失敗が続いていました</translation>
+    </message>
+    <message>
+        <source>{clause}; the files do not say since when.</source>
+        <translation>{clause}。いつからかはファイルからはわかりません。</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC or earlier.</source>
+        <translation>{clause}（{time} UTC またはそれ以前から）。</translation>
+    </message>
+    <message>
+        <source>{clause}, since {time} UTC.</source>
+        <translation>{clause}（{time} UTC から）。</translation>
+    </message>
+    <message>
+        <source>Not running when collected: the server was shut down at {time}.</source>
+        <translation>収集時は稼働していませんでした: サーバーは {time} に停止されました。</translation>
+    </message>
+    <message>
+        <source>a server was shut down at {time}, and nothing succeeds after that</source>
+        <translation>{time} にサーバーが停止され、その後の成功はありません</translation>
+    </message>
+    <message>
+        <source>the start at {time} is not seen to finish</source>
+        <translation>{time} の起動の完了を確認できません</translation>
+    </message>
+    <message>
+        <source>most of the last requests failed or were refused</source>
+        <translation>直近のリクエストの大半が失敗または拒否されました</translation>
+    </message>
+    <message>
+        <source>a request succeeded at {time}</source>
+        <translation>{time} にリクエストが成功しました</translation>
+    </message>
+    <message>
+        <source>the start at {time} succeeded, and no error follows</source>
+        <translation>{time} の起動は成功し、その後エラーはありません</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, after the last error</source>
+        <translation>最後のエラーの後、{time} にジョブが成功しました</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, and no error follows</source>
+        <translation>失敗していた処理は {time} に成功し、その後エラーはありません</translation>
+    </message>
+    <message>
+        <source>what had failed succeeded at {time}, but no later success is logged</source>
+        <translation>失敗していた処理は {time} に成功しましたが、その後の成功は記録されていません</translation>
+    </message>
+    <message>
+        <source>the last request that succeeded was at {time}</source>
+        <translation>最後に成功したリクエストは {time} です</translation>
+    </message>
+    <message>
+        <source>a job succeeded at {time}, but no successful request is logged</source>
+        <translation>{time} にジョブが成功しましたが、成功したリクエストは記録されていません</translation>
+    </message>
+    <message>
+        <source>no successful request is logged</source>
+        <translation>成功したリクエストは記録されていません</translation>
+    </message>
+    <message>
+        <source>the errors have ceased, but what failed is not seen to succeed</source>
+        <translation>エラーは止まりましたが、失敗していた処理の成功は確認できません</translation>
+    </message>
+    <message>
+        <source>every node passed its checks</source>
+        <translation>すべてのノードがチェックに合格しました</translation>
+    </message>
+    <message>
+        <source>too little was understood</source>
+        <translation>解釈できた内容が少なすぎます</translation>
+    </message>
+    <message>
+        <source>Working when collected: {why}.</source>
+        <translation>収集時は動作していました: {why}。</translation>
+    </message>
+    <message>
+        <source>Cannot tell whether it worked when collected: {why}.</source>
+        <translation>収集時に動作していたかは判断できません: {why}。</translation>
+    </message>
+    <message>
+        <source>suspected by {by}</source>
+        <translation>{by}が障害を疑っています</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation>稼働中</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} disagrees</source>
+        <translation>
+            <numerusform>{by}の認識は異なります</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejoined</source>
+        <translation>
+            <numerusform>{nodes}が再参加しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} left for planned work</source>
+        <translation>
+            <numerusform>{nodes}が計画作業のため離脱しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stopped answering</source>
+        <translation>
+            <numerusform>{nodes}が応答しなくなりました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspected {nodes}</source>
+        <translation>
+            <numerusform>{by}が{nodes}の障害を疑いました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} lost sight of each other</source>
+        <translation>{nodes}が互いを見失いました</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lost {nodes}</source>
+        <translation>
+            <numerusform>{by}が{nodes}を見失いました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the only attempt failed</source>
+        <translation>1回のみの試行が失敗しました</translation>
+    </message>
+    <message>
+        <source>the last {attempts} attempts failed</source>
+        <translation>直近 {attempts} 回がすべて失敗しました</translation>
+    </message>
+    <message>
+        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
+        <translation>その後「今すぐチェック」を選ぶか、Rollcallを再起動します。繰り返すとアカウントがロックされるため、拒否されたパスワードの再送は控えます。</translation>
+    </message>
+    <message>
+        <source>a test user cannot log in</source>
+        <translation>テストユーザーがログインできません</translation>
+    </message>
+    <message>
+        <source>a test user cannot log out</source>
+        <translation>テストユーザーがログアウトできません</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s profile does not load</source>
+        <translation>テストユーザーのプロフィールを読み込めません</translation>
+    </message>
+    <message>
+        <source>a test user cannot open their channel</source>
+        <translation>テストユーザーがチャンネルを開けません</translation>
+    </message>
+    <message>
+        <source>a test user cannot join a channel</source>
+        <translation>テストユーザーがチャンネルに参加できません</translation>
+    </message>
+    <message>
+        <source>a test user&apos;s posts fail</source>
+        <translation>テストユーザーの投稿が失敗します</translation>
+    </message>
+    <message>
+        <source>{clause} ({got}; expected: {expected})</source>
+        <translation>{clause}（{got}、期待値: {expected}）</translation>
+    </message>
+    <message>
+        <source>not asked through the proxy</source>
+        <translation>プロキシ経由では問い合わせません</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is no longer supported</source>
+        <translation>{nodes}のバージョンはサポートが終了しています</translation>
+    </message>
+    <message>
+        <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
+        <translation>リーダーの {node} で JobSettings.RunScheduler が無効なため、定期ジョブがスケジュールされません。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20448,10 +20743,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>一般的なチェックには合格しました。この製品の設定とストレージは確認していません。</translation>
     </message>
     <message>
-        <source>Check Again</source>
-        <translation>再チェック</translation>
-    </message>
-    <message>
         <source>This server fails some checks.</source>
         <translation>このサーバーは一部のチェックに不合格です。</translation>
     </message>
@@ -20463,24 +20754,20 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>All checks for a single server passed.</source>
         <translation>単一サーバー向けのチェックにすべて合格しました。</translation>
     </message>
+    <message>
+        <source>Check Now</source>
+        <translation>今すぐチェック</translation>
+    </message>
 </context>
 <context>
-    <name>rollcall::BeliefLegend</name>
+    <name>rollcall::BeliefModel</name>
     <message>
-        <source>Marks: %1</source>
-        <translation>凡例: %1</translation>
-    </message>
-    <message>
-        <source>API and gossip differ</source>
-        <translation>APIとゴシップが不一致</translation>
+        <source>%1 sees</source>
+        <translation>%1 から見て</translation>
     </message>
 </context>
 <context>
     <name>rollcall::BeliefPanel</name>
-    <message>
-        <source>Findings from the lists</source>
-        <translation>リストからの検出事項</translation>
-    </message>
     <message>
         <source>&amp;Edit the cluster…</source>
         <translation>クラスターを編集(&amp;E)…</translation>
@@ -20490,16 +20777,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>トークン、ゴシップポート、ゴシップ鍵はクラスターファイルで設定します</translation>
     </message>
     <message>
-        <source>API: the row lists the column</source>
-        <translation>API: 行のリストに列を掲載</translation>
+        <source>Who sees whom</source>
+        <translation>ノード間の認識状況</translation>
     </message>
     <message>
-        <source>API and gossip: the row sees the column</source>
-        <translation>APIとゴシップ: 行が列を認識</translation>
-    </message>
-    <message>
-        <source>Gossip: what the row reports about the column</source>
-        <translation>ゴシップ: 行のノードから見た列のノードの状態</translation>
+        <source>What to do</source>
+        <translation>対処方法</translation>
     </message>
 </context>
 <context>
@@ -20911,6 +21194,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>No lasting failure found in these files.</source>
         <translation>これらのファイルに継続的な障害は見つかりませんでした。</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>選択した検出事項</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>根拠</translation>
     </message>
 </context>
 <context>
@@ -21751,6 +22042,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Not read: %1</source>
         <translation>未読み取り: %1</translation>
     </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>この時点を読み込み中…</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionReportView</name>
@@ -22114,12 +22409,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>クラスターを編集(&amp;E)…</translation>
     </message>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>今すぐチェック(&amp;P)</translation>
-    </message>
-    <message>
         <source>&amp;Back to the board</source>
         <translation>ボードに戻る(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>今すぐチェック(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -22551,56 +22846,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
 </context>
 <context>
-    <name>rollcall::FindingViewer</name>
-    <message>
-        <source>Show in the Log</source>
-        <translation>ログで表示</translation>
-    </message>
-    <message>
-        <source>The selected finding</source>
-        <translation>選択した検出事項</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>根拠</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>対処方法</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>コマンド</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>ステップ%1のコマンドをコピー</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>コマンドをコピーしました。</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::FindingsModel</name>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>コード</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>発生日時</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>根拠</translation>
-    </message>
-</context>
-<context>
     <name>rollcall::FoundServersView</name>
     <message>
         <source>This is the &amp;proxy</source>
@@ -22690,64 +22935,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
 <context>
     <name>rollcall::GossipPage</name>
     <message>
-        <source>&amp;Probe now</source>
-        <translation>今すぐチェック(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Both</source>
-        <translation>両方</translation>
-    </message>
-    <message>
-        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
-        <translation>APIとゴシップ層の両方のリストを表示します</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Show the nodes listed by each node&apos;s API</source>
-        <translation>各ノードのAPIのリストにあるノードを表示します</translation>
-    </message>
-    <message>
         <source>Gossip</source>
         <translation>ゴシップ</translation>
-    </message>
-    <message>
-        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
-        <translation>各ノードのゴシップ層が認識しているメンバーと状態を表示します</translation>
-    </message>
-    <message>
-        <source>&amp;Copy as text</source>
-        <translation>テキストでコピー(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices (Ctrl+C)</source>
-        <translation>説明文とマトリクスをコピーします（Ctrl+C）</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;Markdown</source>
-        <translation>Markdownでコピー(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Copy sentences and matrices for a ticket</source>
-        <translation>説明文とマトリクスをチケット用にコピーします</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as text.</source>
-        <translation>マトリクスをテキストでコピーしました。</translation>
-    </message>
-    <message>
-        <source>Copied the matrix as Markdown.</source>
-        <translation>マトリクスをMarkdownでコピーしました。</translation>
-    </message>
-    <message>
-        <source>Read every node&apos;s lists now (F5)</source>
-        <translation>全ノードのリストを今すぐ取得します（F5）</translation>
-    </message>
-    <message>
-        <source>Who sees whom</source>
-        <translation>ノード間の認識状況</translation>
     </message>
     <message>
         <source>No cluster is open</source>
@@ -22781,33 +22970,37 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>No list is known</source>
         <translation>取得済みのリストがありません</translation>
     </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%nノード</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>lists known: %1 by API, %2 by gossip</source>
-        <translation>取得済みのリスト: API %1件、ゴシップ%2件</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) of products without lists</source>
-        <translation>
-            <numerusform>リストのない製品のノード%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>一時停止中</translation>
-    </message>
     <message>
         <source>who sees whom, members, matrix, split brain, partition</source>
         <translation>ノード間の認識状況, メンバー, マトリクス, スプリットブレイン, 分断, gossip</translation>
     </message>
     <message>
-        <source>Lists to show</source>
-        <translation>表示するリスト</translation>
+        <source>Members</source>
+        <translation>メンバー</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>コピー(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Copy the members and who sees whom as Markdown</source>
+        <translation>メンバーとノード間の認識状況をMarkdownでコピーします</translation>
+    </message>
+    <message>
+        <source>by API</source>
+        <translation>APIによる</translation>
+    </message>
+    <message>
+        <source>by API and gossip</source>
+        <translation>APIとゴシップによる</translation>
+    </message>
+    <message>
+        <source>by gossip</source>
+        <translation>ゴシップによる</translation>
+    </message>
+    <message>
+        <source>Copied as Markdown.</source>
+        <translation>Markdownとしてコピーしました。</translation>
     </message>
 </context>
 <context>
@@ -23592,36 +23785,16 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>原因</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>対処方法</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>タイムライン</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>その他の確認項目</translation>
-    </message>
-    <message>
-        <source>Copy the command of step %1</source>
-        <translation>ステップ%1のコマンドをコピー</translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>コマンドをコピーしました。</translation>
     </message>
     <message>
         <source>Began</source>
         <translation>開始</translation>
     </message>
     <message>
-        <source>Unknown: %1</source>
-        <translation>不明: %1</translation>
-    </message>
-    <message>
-        <source>Checked at the time</source>
-        <translation>当時のチェック</translation>
+        <source>Found at the time</source>
+        <translation>当時の所見</translation>
     </message>
 </context>
 <context>
@@ -24009,6 +24182,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>The secret was removed. The cluster file still refers to it.</source>
         <translation>シークレットを削除しました。クラスターファイルには参照が残っています。</translation>
+    </message>
+    <message>
+        <source>%1 (in a private file)</source>
+        <translation>%1（非公開ファイル内）</translation>
     </message>
 </context>
 <context>
@@ -24563,10 +24740,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>時間(&amp;T)</translation>
     </message>
     <message>
-        <source>Asking now</source>
-        <translation>問い合わせ中</translation>
-    </message>
-    <message>
         <source>Past</source>
         <translation>過去</translation>
     </message>
@@ -24575,6 +24748,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>
             <numerusform>%1 – 重大%n件</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Checking now</source>
+        <translation>チェック中</translation>
     </message>
 </context>
 <context>
@@ -24665,14 +24842,144 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
 </context>
 <context>
+    <name>rollcall::MembersModel</name>
+    <message>
+        <source>Node</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>ゴシップアドレス</translation>
+    </message>
+    <message>
+        <source>The others say</source>
+        <translation>他のノードの認識</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>Last change</source>
+        <translation>最後の変化</translation>
+    </message>
+    <message>
+        <source>No other node</source>
+        <translation>他のノードなし</translation>
+    </message>
+    <message>
+        <source>None seen</source>
+        <translation>観測なし</translation>
+    </message>
+    <message>
+        <source>Rejoined %1</source>
+        <translation>再参加: %1</translation>
+    </message>
+    <message>
+        <source>Left %1</source>
+        <translation>離脱: %1</translation>
+    </message>
+    <message>
+        <source>Lost %1</source>
+        <translation>消失: %1</translation>
+    </message>
+    <message>
+        <source>In doubt %1</source>
+        <translation>不確か: %1</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <translation>%1 以前</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipCard</name>
+    <message>
+        <source>Membership</source>
+        <translation>参加状況</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>履歴を読み込み中…</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before this moment.</source>
+        <translation>この時点より前の記録はありません。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>%1から</translation>
+    </message>
+    <message>
+        <source>last 24 hours</source>
+        <translation>過去24時間</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>メンバー</translation>
+    </message>
+    <message>
+        <source>away for planned work</source>
+        <translation>計画作業のため離脱中</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>不確か</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>消失</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3</source>
+        <translation>%1～%2: %3</translation>
+    </message>
+    <message>
+        <source>member, but known only in part</source>
+        <translation>メンバー（一部の期間のみ観測）</translation>
+    </message>
+    <message>
+        <source>All %1 nodes</source>
+        <translation>全%1ノード</translation>
+    </message>
+    <message>
+        <source>Other %1</source>
+        <translation>その他%1台</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>変化</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <translation>%1（%2間）</translation>
+    </message>
+    <message>
+        <source>No change was seen.</source>
+        <translation>変化は観測されていません。</translation>
+    </message>
+    <message>
+        <source>Earlier changes: %1</source>
+        <translation>それ以前の変化: %1</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::MissingSecretsCard</name>
     <message>
         <source>Missing secrets</source>
         <translation>不足しているシークレット</translation>
-    </message>
-    <message>
-        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
-        <translation>このクラスターには、キーチェーンにないシークレットが必要です。キーチェーンがない場合は、Rollcall の終了までメモリに保持されます。</translation>
     </message>
     <message>
         <source>Store</source>
@@ -24734,6 +25041,22 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>The token for health checks</source>
         <translation>ヘルスチェック用トークン</translation>
     </message>
+    <message>
+        <source>Secrets in memory</source>
+        <translation>メモリ上のシークレット</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain.</source>
+        <translation>このクラスターには、キーチェーンにないシークレットが必要です。</translation>
+    </message>
+    <message>
+        <source>No keychain holds them, so you must enter them after each start, and commands cannot use them. Private files avoid that. They are not encrypted, but only you can read them.</source>
+        <translation>キーチェーンに保存されていないため、起動のたびに入力が必要で、コマンドからも使えません。非公開ファイルに保存すれば解決します。暗号化はされませんが、読み取れるのはあなただけです。</translation>
+    </message>
+    <message>
+        <source>Keep in Private Files</source>
+        <translation>非公開ファイルに保存</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeCharts</name>
@@ -24748,10 +25071,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
 </context>
 <context>
     <name>rollcall::NodePage</name>
-    <message>
-        <source>&amp;Probe now</source>
-        <translation>今すぐチェック(&amp;P)</translation>
-    </message>
     <message>
         <source>Copy as &amp;curl</source>
         <translation>curlでコピー(&amp;C)</translation>
@@ -24791,10 +25110,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Probes</source>
         <translation>プローブ</translation>
-    </message>
-    <message>
-        <source>Copied the command.</source>
-        <translation>コマンドをコピーしました。</translation>
     </message>
     <message>
         <source>Facts</source>
@@ -24912,6 +25227,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Probes and A&amp;nswers</source>
         <translation>プローブと応答(&amp;N)</translation>
     </message>
+    <message>
+        <source>Chec&amp;k Now</source>
+        <translation>今すぐチェック(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::NodeProblemsCard</name>
@@ -24922,10 +25241,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Reasons</source>
         <translation>理由</translation>
-    </message>
-    <message>
-        <source>Show the differences</source>
-        <translation>差分を表示</translation>
     </message>
     <message>
         <source>Show the probe</source>
@@ -25362,30 +25677,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バンドル</translation>
     </message>
     <message>
-        <source>Copied the command.</source>
-        <translation>コマンドをコピーしました。</translation>
-    </message>
-    <message>
-        <source>What there was to do</source>
-        <translation>当時必要だった対処</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>対処方法</translation>
-    </message>
-    <message>
         <source>Copy Command</source>
         <translation>コマンドをコピー</translation>
-    </message>
-    <message>
-        <source>More details</source>
-        <translation>さらに詳しく</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n other check(s)</source>
-        <translation>
-            <numerusform>他%n件のチェック</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -25397,6 +25690,31 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProblemView</name>
+    <message>
+        <source>What there was to do</source>
+        <translation>当時必要だった対処</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>対処方法</translation>
+    </message>
+    <message>
+        <source>More details</source>
+        <translation>さらに詳しく</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other check(s)</source>
+        <translation>
+            <numerusform>他%n件のチェック</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>コマンドをコピーしました。</translation>
     </message>
 </context>
 <context>
@@ -25467,6 +25785,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Recording of %1, not live. It holds only one moment: %2.</source>
         <translation>%1の記録です（ライブではありません）。記録されているのは%2の時点のみです。</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live. The moment chosen below is still being read.</source>
+        <translation>%1 の記録です（ライブではありません）。下で選択した時点を読み込んでいます。</translation>
     </message>
 </context>
 <context>
@@ -25697,6 +26019,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Try Again</source>
         <translation>再試行</translation>
     </message>
+    <message>
+        <source>%1 runs on this machine too. If the machine fails, nobody is alerted. Choose another machine, or add a heartbeat.</source>
+        <translation>このマシンでは%1も動いています。マシンが停止すると、誰にもアラートが届きません。別のマシンを選ぶか、ハートビートを追加してください。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecorderLink</name>
@@ -25707,6 +26033,21 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
         <translation>より新しい形式が使われています。このコンピューターの Rollcall をアップグレードしてください。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecorderStanding</name>
+    <message>
+        <source>It stops when its user logs out.</source>
+        <translation>ユーザーがログアウトすると停止します。</translation>
+    </message>
+    <message>
+        <source>It would fail together with %1.</source>
+        <translation>%1と同時に停止するおそれがあります。</translation>
+    </message>
+    <message>
+        <source>It cannot log in to %1.</source>
+        <translation>%1にログインできません。</translation>
     </message>
 </context>
 <context>
@@ -25881,10 +26222,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>シークレットの入力</translation>
     </message>
     <message>
-        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
-        <translation>「%1」の値を貼り付けてください。キーチェーン内の値はすぐに置き換えられます。キーチェーンがない場合は、Rollcallの終了までメモリに保持します。</translation>
-    </message>
-    <message>
         <source>Token, password or key</source>
         <translation>トークン、パスワード、または鍵</translation>
     </message>
@@ -25899,6 +26236,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Not stored: %1</source>
         <translation>保存されませんでした: %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the old one right away.</source>
+        <translation>「%1」の値を貼り付けてください。古い値はすぐに置き換えられます。</translation>
     </message>
 </context>
 <context>
@@ -26220,10 +26561,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>足りないノードがあれば、追加で貼り付けてください。</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
-        <translation>シークレットはキーチェーンに保存され、ファイルには書き込まれません。キーチェーンがない場合は起動のたびに入力が必要なため、控えを保管してください。</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>プロキシは除外されます。踏み台ホスト経由や個別のピンでは監視できません。</translation>
     </message>
@@ -26262,6 +26599,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>One %1 server without a licence.</source>
         <translation>ライセンスのない %1 サーバーが1台です。</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
+        <translation>シークレットはキーチェーンに保存され、ファイルには書き込まれません。キーチェーンがない場合は、セットアップで非公開ファイルに保存できます。</translation>
     </message>
 </context>
 <context>
@@ -26375,10 +26716,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Its service is not running</source>
         <translation>サービスが動作していません</translation>
-    </message>
-    <message>
-        <source>It stops when its user logs out</source>
-        <translation>ユーザーがログアウトすると停止します</translation>
     </message>
 </context>
 <context>
@@ -26663,17 +27000,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>This step is not safe now. Nothing was run.</source>
         <translation>現在このステップは安全ではありません。何も実行していません。</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::StepsView</name>
-    <message>
-        <source>What to do</source>
-        <translation>対処方法</translation>
-    </message>
-    <message>
-        <source>Also checked</source>
-        <translation>その他の確認項目</translation>
     </message>
 </context>
 <context>
@@ -27020,9 +27346,22 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Events in this range</source>
         <translation>この範囲のイベント</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>none</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>goroutineしきい値</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold</source>
+        <translation>しきい値(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>設定</translation>
+    </message>
     <message>
         <source>This is a recording: its threshold cannot be changed.</source>
         <translation>記録のしきい値は変更できません。</translation>
@@ -27039,6 +27378,9 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>now</source>
         <translation>現在</translation>
     </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
     <message>
         <source>Last %1</source>
         <translation>過去%1</translation>
@@ -27066,22 +27408,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Move to now and stay there</source>
         <translation>現在の時刻に移動して追従します</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>なし</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>goroutineしきい値</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>しきい値(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>設定</translation>
     </message>
     <message>
         <source>&amp;Charts</source>
@@ -27623,10 +27949,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>監視(&amp;W)</translation>
     </message>
     <message>
-        <source>&amp;Probe Now</source>
-        <translation>今すぐチェック(&amp;P)</translation>
-    </message>
-    <message>
         <source>P&amp;ause</source>
         <translation>一時停止(&amp;A)</translation>
     </message>
@@ -27713,6 +28035,10 @@ Free software: GNU General Public License, version 3 or later. No account, no te
     <message>
         <source>&amp;Close File</source>
         <translation>ファイルを閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Check Now</source>
+        <translation>今すぐチェック(&amp;C)</translation>
     </message>
 </context>
 </TS>
