@@ -277,8 +277,8 @@ void GossipPage::copy()
     if (!state)
         return;
     const QString heading = tr("Who sees whom – %1").arg(Wording::plain(state->file->name, 60));
-    QString text = u"## " % escapedMarkdown(heading) % u"\n\n" % state->utc.toString(Qt::ISODate) % u"\n\n" %
-                   m_model.toMarkdown();
+    QString text =
+        u"## " % escapedMarkdown(heading) % u"\n\n" % state->utc.toString(Qt::ISODate) % u"\n\n" % m_model.toMarkdown();
     for (const BeliefPanel *panel : m_panels)
         text += u'\n' + panel->toMarkdown();
     QApplication::clipboard()->setText(text);

@@ -100,6 +100,8 @@ TEST_P(ActivityOutputs, NameItOnce)
     EXPECT_EQ(std::tuple(alerts.size(), lines.size(), writes), said);
     ASSERT_TRUE(watched.demo.mend().ok());
     EXPECT_TRUE(awaitMessage("RESOLVED")) << messages();
+    EXPECT_FALSE(alerts.constLast()[u"proof"].toString().isEmpty()) << messages();
+    EXPECT_THAT(textOfAlert(alerts.constFirst()).lines.first().toStdString(), testing::StartsWith("Impact: "));
     const auto news = [](const QJsonObject &alert) {
         return QJsonArray{alert[u"event"] == u"resolved"_s, alert[u"problem"][u"code"],
                           alert[u"problem"][u"activities"]};

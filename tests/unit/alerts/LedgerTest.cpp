@@ -92,6 +92,26 @@ private:
     AlertLedger m_ledger{Severity::Warning, {}};
 };
 
+TEST(Ledger, AClosingMessageSaysWhatShowedThatItIsOver)
+{
+    AlertedSite site(3);
+    const auto closing = [&site] {
+        site.run(2min);
+        site.down.clear();
+        site.odd = 0;
+        site.run(5min);
+        return bodyOf(textOfAlert(site.got.constLast())).toStdString();
+    };
+    site.run(30s);
+    site.down = {2};
+    EXPECT_THAT(closing(), testing::StartsWith("app2 answers as it should."));
+    site.odd = 3;
+    EXPECT_THAT(closing(),
+                testing::AllOf(testing::StartsWith("A new look at the settings (app3) found the fault gone."),
+                               testing::Not(testing::HasSubstr("Now:"))));
+    EXPECT_EQ(site.events(), "opened resolved opened resolved") << site.transcript();
+}
+
 TEST(Ledger, NodesThatFailInTurnAreOneOutageUntilTheLastIsBack)
 {
     for (const auto &returning : {std::array{1, 2, 3}, std::array{2, 3, 4}}) {

@@ -80,6 +80,21 @@ TEST(FileProblems, AHealthCheckThatCannotRunExplainsTheProxysErrors)
               Not(HasSubstr("Not read")), Not(HasSubstr("zq9secret"))));
 }
 
+TEST(FileProblems, AreToldInTheLanguageOfTheWindow)
+{
+    MemoryContent content;
+    content.add(u"app1/mattermost.log"_s, QByteArray::fromStdString(started(0, "10.9.1")));
+    content.add(u"proxy/access.log"_s, QByteArray::fromStdString(proxied(1240, "POST /api/v4/posts", 503, 55)));
+    content.add(u"saved.txt"_s, QByteArray::fromStdString(inspected(unhealthy(NoShell))));
+    const Wording marked({[](const char *source, int) { return QString(u'§' + QString::fromUtf8(source)); }});
+    ReadProgress progress;
+    const QJsonObject json = toJson(judgeContent(content, progress, marked));
+    ASSERT_FALSE(json[u"findings"].toArray().isEmpty());
+    for (const auto finding : json[u"findings"].toArray())
+        EXPECT_THAT(finding[u"message"].toString().toStdString(), HasSubstr("§"));
+    EXPECT_THAT(json[u"atEnd"][u"text"].toString().toStdString(), HasSubstr("§Not working when collected"));
+}
+
 TEST(FileProblems, AnUnhealthyContainerIsNoOutageWhileRequestsSucceed)
 {
     EXPECT_THAT(printed({{u"proxy/access.log"_s, proxied(1200, "POST /api/v4/posts", 201, 55)},

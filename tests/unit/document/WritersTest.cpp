@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "document/HtmlWriter.h"
 #include "document/MarkdownWriter.h"
+#include "document/TextWriter.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -58,6 +59,16 @@ TEST(MarkdownWriter, ACommandStaysInItsBlock)
     MarkdownWriter writer;
     writer.instructions({{u"Run this."_s, u"echo *\n```"_s}}, ReportWriter::Order::Numbered);
     EXPECT_EQ(writer.finished().toStdString(), "1. Run this.\n\n       echo *\n       ```\n");
+}
+
+TEST(TextWriter, WrapsSentencesButNeverACommand)
+{
+    TextWriter writer({.width = 24});
+    writer.instructions({{u"Restart the server on this node."_s, u"sudo systemctl restart mattermost"_s}},
+                        ReportWriter::Order::Numbered);
+    EXPECT_THAT(
+        writer.finished().toStdString(),
+        testing::MatchesRegex("1. Restart the server\n   on this node.\n +sudo systemctl restart mattermost\n"));
 }
 
 TEST(MarkdownWriter, EmptyPartsAreLeftOut)

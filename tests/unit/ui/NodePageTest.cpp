@@ -51,6 +51,18 @@ TEST_F(NodePageTest, EnterOpensEscapeAndAltLeftGoBack)
     EXPECT_EQ(window().currentPage(), &board());
 }
 
+TEST_F(NodePageTest, SaysOnceThatTheNodeIsDown)
+{
+    window().showNode(clusters.add(nodes(3).breakDown(1)), {1});
+    QStringList said;
+    for (const QWidget *each : node().findChildren<QWidget *>()) {
+        if (each->isVisible() && each->property("text").toString().contains(u"is down"))
+            said << each->property("text").toString();
+    }
+    EXPECT_FALSE(child<QAbstractItemView>("reasons").isVisible());
+    EXPECT_LE(said.size(), 1) << qPrintable(said.join(u'\n'));
+}
+
 TEST_F(NodePageTest, ShowsReasonsProbesFactsAndTheAnswer)
 {
     const ClusterKey key = clusters.add(nodes(3).unhealthyDatabase(0));
