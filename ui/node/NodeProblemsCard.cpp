@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/node/NodeProblemsCard.h"
+#include "diagnosis/Diagnosis.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/Words.h"
-#include "ui/panels/ProblemSheet.h"
 #include "ui/panels/ProblemView.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Fold.h"
@@ -78,27 +78,41 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
     const QScopedValueRollback updating(m_isUpdating, true);
     const bool hadChoice = hasChoice();
     m_cluster.set(cluster);
-    m_state = state;
-    m_diagnosis = diagnosisOf(stableOf(*state));
+    m_target = *std::ranges::find(state->targets, target, &TargetState::id);
+    m_today = state->utc.toLocalTime().date();
     m_rows.clear();
+    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
+    std::vector<const Problem *> problems; // by row; null for a note
     TextGrid grid{{TextGrid::Column{m_list->accessibleName()}}, {}};
-    for (const Finding *finding : findingsOf(*state, state->target(target))) {
-        const Problem *problem = problemWith(*m_diagnosis, *finding);
-        if (const auto row = std::ranges::find(m_rows, problem, &Row::problem); problem && row != m_rows.end()) {
-            row->findings.push_back(finding);
+    for (const Finding *finding : findingsOf(*state, *m_target)) {
+        const Problem *problem = problemWith(*diagnosis, *finding);
+        if (const auto row = std::ranges::find(problems, problem); problem && row != problems.end()) {
+            m_rows[std::size_t(row - problems.begin())].findings.push_back(finding);
             continue;
         }
-        m_rows.push_back({{finding}, problem, words::wording().message(*state->file, *finding)});
+        problems.push_back(problem);
+        m_rows.push_back({{finding}});
         grid.rows.push_back({problem ? problem->id
                                      : QString(codeName(finding->code) + subjectOf(*finding) +
                                                QString::number(finding->since.toMSecsSinceEpoch())),
-                             {{m_rows.back().sentence, TextGrid::Cell::Look::Marked}},
+                             {{words::wording().message(*state->file, *finding), TextGrid::Cell::Look::Marked}},
                              finding->severity});
     }
-    m_list->setGrid(std::move(grid));
     // The outline of its own problem needs no sentence above it.
-    m_list->setVisible(m_rows.size() != 1 || !m_rows.front().problem ||
-                       m_rows.front().problem->cause().code != m_rows.front().findings.front()->code);
+    const bool isListed = m_rows.size() != 1 || !problems.front() ||
+                          problems.front()->cause().code != m_rows.front().findings.front()->code;
+    for (std::size_t i = 0; i < m_rows.size(); ++i) {
+        ProblemSheet &sheet = m_rows[i].sheet;
+        const QString shown = isListed ? grid.rows[i].cells.front().text : QString();
+        if (problems[i])
+            sheet = ProblemSheet::of(stableOf(*state), *problems[i],
+                                     {.isLive = !m_clusters.isRecorded(), .shown = {shown}});
+        else
+            sheet.steps = words::wording().advice(*state->file, *m_rows[i].findings.front());
+        std::erase_if(sheet.links, [](const CardLine &line) { return line.link.page == u"node"; });
+    }
+    m_list->setGrid(std::move(grid));
+    m_list->setVisible(isListed);
     if (m_rows.size() > 1 && (!hadChoice || !m_list->currentIndex().isValid()))
         m_list->setCurrentIndex(m_list->model()->index(0, 0));
     const auto isNote = [](const Row &row) { return row.findings.front()->severity == Severity::Info; };
@@ -133,20 +147,12 @@ void NodeProblemsCard::showSelected()
     if (!finding || !m_cluster.isOpen())
         return;
     const Row &row = m_rows[std::size_t(selectedRow())];
-    setCaption(tr("since %1").arg(words::moment(finding->since, m_state->utc.toLocalTime().date())));
+    setCaption(tr("since %1").arg(words::moment(finding->since, m_today)));
     QStringList codes;
     for (const Finding *each : row.findings)
         codes << codeName(each->code) + u'\n' + copy_text::evidence(each->evidence, 2000);
     m_evidence->setText(codes.join(u"\n\n"_s));
-    ProblemSheet sheet;
-    if (row.problem)
-        sheet = ProblemSheet::of(
-            stableOf(*m_state), *row.problem,
-            {.isLive = !m_clusters.isRecorded(), .shown = {m_list->isHidden() ? QString() : row.sentence}});
-    else
-        sheet.steps = words::wording().advice(*m_state->file, *finding);
-    std::erase_if(sheet.links, [](const CardLine &line) { return line.link.page == u"node"; });
-    m_view->setSheet(m_cluster, sheet, finding->since);
+    m_view->setSheet(m_cluster, row.sheet, finding->since);
 }
 
 } // namespace rollcall

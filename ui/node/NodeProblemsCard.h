@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "diagnosis/Diagnosis.h"
 #include "ui/Page.h"
+#include "ui/panels/ProblemSheet.h"
 #include "ui/parts/Card.h"
 
 namespace rollcall {
@@ -37,8 +37,7 @@ private:
     struct Row
     {
         std::vector<const Finding *> findings; ///< the one that explains the others first
-        const Problem *problem = nullptr;      ///< null for a note
-        QString sentence = {};
+        ProblemSheet sheet = {};
     };
 
     int selectedRow() const;
@@ -46,9 +45,9 @@ private:
 
     const OpenClusters &m_clusters;
     ClusterHandle m_cluster{m_clusters};
-    ClusterStatePtr m_state;
-    DiagnosisPtr m_diagnosis;
-    std::vector<Row> m_rows; ///< point into those two
+    TargetStatePtr m_target;
+    std::vector<Row> m_rows; ///< point into that
+    QDate m_today;
     bool m_isUpdating = false;
     TextGridView *m_list;
     Label *m_evidence;
