@@ -102,8 +102,7 @@ struct Application::Private
     QApplication &application;
     SystemClock clock;
     std::unique_ptr<HttpClient> http = HttpClient::make(clock);
-    std::unique_ptr<SecretVault> keychain =
-        std::make_unique<SecretVault>(makeWritableKeychain(), SecretVault::usualFolder());
+    std::unique_ptr<SecretVault> keychain = SecretVault::ofUser(makeWritableKeychain());
     std::unique_ptr<SecretStore> environment = makeEnvironmentStore();
     std::unique_ptr<SecretStore> files = makeFileStore();
     std::unique_ptr<DemoCluster> demo;          ///< with `rehearsal` it serves nothing, but knows the faults

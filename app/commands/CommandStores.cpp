@@ -21,7 +21,7 @@ CommandStores::CommandStores(const QString &path, std::chrono::milliseconds keyc
     }
     const QFileInfo file(path);
     const QDir saved(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + u"/rollcall/clusters"_s);
-    m_keychain = std::make_unique<SecretVault>(makeWritableKeychain(keychainDeadline), SecretVault::usualFolder());
+    m_keychain = SecretVault::ofUser(makeWritableKeychain(keychainDeadline));
     m_environment = !path.isEmpty() && file.absoluteDir() == saved
                         ? makeEnvironmentFileStore(saved.filePath(file.completeBaseName() + u".env"_s))
                         : makeEnvironmentStore();

@@ -31,9 +31,10 @@ SecretVault::SecretVault(std::unique_ptr<WritableStore> keychain, QString folder
     connect(this, &SecretVault::changed, this, [this](const QString &name) { m_lacking.remove(name); });
 }
 
-QString SecretVault::usualFolder()
+std::unique_ptr<SecretVault> SecretVault::ofUser(std::unique_ptr<WritableStore> keychain)
 {
-    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + u"/rollcall/secrets"_s;
+    const QString settings = QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation);
+    return std::make_unique<SecretVault>(std::move(keychain), settings + u"/rollcall/secrets"_s);
 }
 
 QString SecretVault::pathOf(const QString &name) const

@@ -22,7 +22,8 @@ public:
 
     /// Without `keychain` it behaves as on a desktop that has none. `folder`: for private files; empty: none are kept.
     explicit SecretVault(std::unique_ptr<WritableStore> keychain = nullptr, QString folder = {});
-    static QString usualFolder();
+    /// With its private files among the settings of this user.
+    static std::unique_ptr<SecretVault> ofUser(std::unique_ptr<WritableStore> keychain);
 
     /// Looks in memory first, then for a private file.
     void read(const QString &name, std::function<void(Result<Secret>)> done) override;
