@@ -158,8 +158,9 @@ void IncidentView::showAccount(ClusterKey cluster, Account account, const QDateT
     sheet.add(outlineOf(account.story, {{row.title, row.impact}, true}, words::wording()), {},
               {.isLive = row.isOngoing && !m_clusters.isRecorded()});
     if (!sheet.why.empty() || !sheet.evidence.empty())
-        sheet.why.insert(sheet.why.begin(),
-                         {CardLine::Kind::Section, row.isOngoing ? tr("Cause") : tr("Found at the time")});
+        sheet.why.insert(sheet.why.begin(), {CardLine::Kind::Section, !row.isOngoing      ? tr("Found at the time")
+                                                                      : sheet.why.empty() ? tr("Evidence")
+                                                                                          : tr("Cause")});
     m_problem->setSheet(cluster, sheet, row.begin);
 
     std::vector<Account::Figure> moments;

@@ -44,8 +44,8 @@ void BarStripView::paintEvent(QPaintEvent *)
     const Colours &colours = m_theme.colours();
     QColor good = colours.okShape;
     good.setAlphaF(0.6F);
-    const std::array fills{colours.line,         good, colours.secondary, colours.accent, colours.warningShape,
-                           colours.criticalShape};
+    const std::array fills{colours.line,    good, colours.secondary, colours.accent, colours.warningShape,
+                           colours.critical};
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(m_theme.font(Theme::Text::Small, true));
