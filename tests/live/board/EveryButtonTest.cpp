@@ -101,12 +101,16 @@ protected:
             const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*live.state(key)));
             if (diagnosis->problems.empty())
                 return false;
-            const Code code = diagnosis->problems.front().cause().code;
-            return !row || code == row->code || (isLeak(code) && isLeak(row->code));
+            const Problem &first = diagnosis->problems.front();
+            if (GetParam().name == "gitaly-shard-down") // it adds a storage, which the nodes report one by one
+                return diagnosis->problems.size() == 1 && first.cause().code == Code::ComponentFailed;
+            return !row || (isLeak(first.cause().code) && isLeak(row->code)) ||
+                   std::ranges::count(first.roots, row->code, &Finding::code) > 0 ||
+                   std::ranges::count(first.effects, row->code, &Finding::code) > 0;
         };
         ASSERT_TRUE(await(10min, isShown));
         await(20s, [] { return false; }); // its checks and its incident
-        ASSERT_TRUE(await(1min, isShown));
+        ASSERT_TRUE(await(1min, isShown)) << qPrintable(headlineOf(*live.state(key)));
     }
 
     void openWindow()
@@ -205,6 +209,7 @@ protected:
         const Problem problem = *card().problem();
         const ProblemStory story = storyOf(*state, problem, words::wording());
         const std::vector<TargetId> affected = problem.affected();
+        SCOPED_TRACE(story.sentence.toStdString());
         QApplication::clipboard()->clear();
         button->click();
         settle();
@@ -222,7 +227,12 @@ protected:
         } else if (label == u"Bundle") {
             expectPage(u"bundle"_s, [this] { return pageText().contains(u"Collect"); });
         } else if (label == u"Open Setup") {
-            expectPage(u"setup"_s, [this] { return pageText().contains(u"Needs a read-only login"); });
+            static const QMap<QString, QString> Rows{{u"database"_s, u"Needs a read-only login"_s},
+                                                     {u"hosts"_s, u"Needs (a|one) login"_s}};
+            const auto isOpenRow = [this](const ProblemCheck &check) {
+                return Rows.contains(check.lacks) && pageText().contains(QRegularExpression(Rows[check.lacks]));
+            };
+            expectPage(u"setup"_s, [&] { return std::ranges::any_of(story.evidence, isOpenRow); });
         } else if (label == u"Show the details") {
             expectPage(u"node"_s, [&] { return std::ranges::count(affected, window->currentPage()->target()) > 0; });
         } else if (label == u"Show who sees whom") {

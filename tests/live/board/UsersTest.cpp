@@ -95,12 +95,13 @@ TEST_F(UsersTest, ARealSlowUploadShowsAtItsMomentAndLeadsToItsCharts)
     const Job loading = recording->load([](const Result<void> &) {});
     ASSERT_TRUE(waitFor([&] { return !recording->keys().empty() && recording->readTo() == recording->end(); }, 1min));
     open(*recording);
-    const QDateTime begin = recording->moment();
+    const QDateTime begin = recording->outline().first->utc;
     const auto goTo = [&](const QDateTime &moment) {
         recording->setMoment(moment);
         EXPECT_TRUE(waitFor([&] { return !recording->isPending(); }, 1min));
         child<BoardPage>("board").tick();
     };
+    goTo(begin);
     do {
         ASSERT_TRUE(recording->canGoOn());
         goTo(recording->moment().addSecs(20));

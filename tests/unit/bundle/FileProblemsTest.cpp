@@ -88,11 +88,11 @@ TEST(FileProblems, AreToldInTheLanguageOfTheWindow)
     content.add(u"saved.txt"_s, QByteArray::fromStdString(inspected(unhealthy(NoShell))));
     const Wording marked({[](const char *source, int) { return QString(u'§' + QString::fromUtf8(source)); }});
     ReadProgress progress;
-    const QJsonObject json = toJson(judgeContent(content, progress, marked));
-    ASSERT_FALSE(json[u"findings"].toArray().isEmpty());
-    for (const auto finding : json[u"findings"].toArray())
-        EXPECT_THAT(finding[u"message"].toString().toStdString(), HasSubstr("§"));
-    EXPECT_THAT(json[u"atEnd"][u"text"].toString().toStdString(), HasSubstr("§Not working when collected"));
+    const BundleJudgement judgement = judgeContent(content, progress, marked);
+    ASSERT_FALSE(judgement.findings.empty());
+    for (const FileFinding &finding : judgement.findings)
+        EXPECT_THAT(finding.message.toStdString(), HasSubstr("§"));
+    EXPECT_THAT(judgement.atEnd.text.toStdString(), HasSubstr("§Still failing when collected"));
 }
 
 TEST(FileProblems, AnUnhealthyContainerIsNoOutageWhileRequestsSucceed)

@@ -147,8 +147,8 @@ TEST(SupportPacket, TheOldFlatFormIsOneServer)
     QStringList codes;
     for (const FileFinding &finding : judgement.findings)
         codes << finding.name();
-    EXPECT_EQ(codes, (QStringList{u"log.database_pool_exhausted"_s, u"config.debug_log"_s, u"version.obsolete"_s,
-                                  u"packet.warning"_s}))
+    EXPECT_EQ(codes, (QStringList{u"log.database_pool_exhausted"_s, u"config.debug_log"_s, u"packet.warning"_s,
+                                  u"version.obsolete"_s}))
         << "what only a cluster needs is not asked of a single server";
 }
 

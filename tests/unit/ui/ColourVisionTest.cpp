@@ -134,14 +134,17 @@ QColor backgroundOf(const TextRecorder::Text &text, const QImage &picture)
     return std::ranges::max_element(counts, {}, [](const auto &each) { return each.second; })->first;
 }
 
-/// The colours of areas that touch, across the one pixel that smooths their edge.
+/// The colours of areas that touch, across the one pixel that smooths their edge. A single row is no area: it is what
+/// smooths a line, and mixes the colours of all lines that lie there.
 std::set<std::pair<QRgb, QRgb>> neighboursIn(const QImage &picture)
 {
     std::set<std::pair<QRgb, QRgb>> pairs;
-    for (int y = 0; y < picture.height(); ++y) {
-        const auto *p = reinterpret_cast<const QRgb *>(picture.constScanLine(y));
-        for (const QRgb *end = p + picture.width() - 4; p < end; ++p) {
-            if (p[1] != p[3] && p[0] == p[1] && p[3] == p[4])
+    for (int y = 1; y + 1 < picture.height(); ++y) {
+        const auto row = [&picture](int at) { return reinterpret_cast<const QRgb *>(picture.constScanLine(at)); };
+        const QRgb *p = row(y), *above = row(y - 1), *below = row(y + 1);
+        for (const QRgb *end = p + picture.width() - 4; p < end; ++p, ++above, ++below) {
+            const bool isArea = above[0] == p[0] || below[0] == p[0] || above[4] == p[4] || below[4] == p[4];
+            if (p[1] != p[3] && p[0] == p[1] && p[3] == p[4] && isArea)
                 pairs.emplace(p[1], p[3]);
         }
     }

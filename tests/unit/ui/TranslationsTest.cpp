@@ -162,7 +162,7 @@ TEST(TranslationsTest, TheCanaryIsToldAsAUser)
     const QJsonObject evidence{{u"probe"_s, u"channel join"_s}, {u"got"_s, u"HTTP 500"_s}, {u"canary"_s, true}};
     const Finding finding{Code::ProbeFailed, Severity::Critical, {TargetId{0}}, evidence, {}};
     EXPECT_EQ(Wording().message(test::sampleFile(), finding),
-              u"A test user cannot join a channel on app1: HTTP 500."_s);
+              u"A test user cannot join a channel on app1 (HTTP 500)."_s);
     const Installed german(u"de"_s);
     EXPECT_TRUE(words::wording().message(test::sampleFile(), finding).contains(u"keinem Kanal beitreten"));
 }
