@@ -86,6 +86,12 @@ static bool doesPageFail(const TargetFacts &facts)
     return page != facts.expectations.end() && page->second.value.level != ExpectationFact::Level::Holds;
 }
 
+static bool refusesWebsockets(const TargetFacts &facts)
+{
+    const WebsocketFact *fact = current(facts.websocket);
+    return fact && fact->isRefused;
+}
+
 void Evaluator::observe(const Observation &observation)
 {
     const TargetId id = observation.spec->target;
@@ -115,8 +121,16 @@ void Evaluator::observe(const Observation &observation)
     const std::optional<int> condition =
         target.facts.database ? std::optional(databaseCondition(target.facts)) : std::nullopt;
     const bool didPageFail = m->file.isNode(id) && m->file.hasProxy() && doesPageFail(target.facts);
+    const bool refusedWebsockets = refusesWebsockets(target.facts);
     const FoldResult result =
         target.fold(observation, m->settings[id.index()], FoldSettings{*m->file.rules, m->options.attempts});
+    // The proxy may only pass on a refusal that a node began after it was last asked.
+    if (m->file.isProxy(id) && !refusedWebsockets && refusesWebsockets(target.facts) && !m->options.isOneRound) {
+        for (const TargetInput &node : m->input.targets) {
+            if (node.isLive() && node.facts->websocket && !refusesWebsockets(*node.facts))
+                m->rechecks.push_back(Recheck{node.id, node.facts->websocket->probe, observation.outcome.at, true});
+        }
+    }
     if (TargetFacts *proxy = didPageFail ? &m->targets[m->file.proxyId().index()].facts : nullptr;
         proxy && !doesPageFail(target.facts) && doesPageFail(*proxy))
         proxy->expectations.erase(QStringLiteral("page")); // it had only passed on the node's fault

@@ -170,6 +170,20 @@ TEST_F(DeliveryTest, RefusedWebSocketsOfANodeAndOfTheProxy)
     EXPECT_EQ(bytes(toReport(*bench.state())["proxy"_L1].toObject()).contains(R"("reaches":["app1","app3"])"), true);
 }
 
+TEST_F(DeliveryTest, TheNodesAreAskedAgainBeforeTheProxyIsBlamedForWebSockets)
+{
+    allIsWell();
+    bench.ping(0);
+    bench.answer(2, u"canary.websocket"_s, {WebsocketFact{}});
+    bench.evaluate();
+    bench.evaluator().takeRechecks();
+    bench.answer(0, u"canary.websocket"_s, {WebsocketFact{true, 400, {}, {}}});
+    const std::vector<Recheck> rechecks = bench.evaluator().takeRechecks();
+    ASSERT_EQ(rechecks.size(), 1U);
+    EXPECT_EQ(rechecks[0].target, TargetId{1});
+    EXPECT_EQ(rechecks[0].probe, u"canary.websocket"_s);
+}
+
 TEST_F(DeliveryTest, TheReportHasTheMatrixOnlyWithACanary)
 {
     allIsWell();
