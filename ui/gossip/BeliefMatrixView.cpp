@@ -115,6 +115,8 @@ public:
         setHighlightSections(true);
         setSectionResizeMode(Fixed);
         setMinimumSectionSize(8);
+        // Qt 6.4 paints an opaque header over the rest of the window, where it is scrolled out of the page.
+        viewport()->setAutoFillBackground(false);
         setCursor(Qt::PointingHandCursor);
         setMouseTracking(true);
     }

@@ -75,11 +75,16 @@ void BeliefPanel::setBlock(const ClusterState &state, const BeliefBlock &block, 
     std::ranges::move(words::wording().beliefGaps(state, block.nodes), std::back_inserter(m_lines));
     CardLines lines;
     QStringList spoken;
+    constexpr std::size_t Most = 6; // while many lists change, the matrix tells it better
     for (const BeliefLine &line : m_lines) {
-        lines.push_back(
-            {CardLine::Kind::Check, line.text, {}, {}, matrix().isGrey ? Tone::Unknown : toneOf(line.state)});
+        if (lines.size() < Most)
+            lines.push_back(
+                {CardLine::Kind::Check, line.text, {}, {}, matrix().isGrey ? Tone::Unknown : toneOf(line.state)});
         spoken << line.text;
     }
+    if (m_lines.size() > Most)
+        lines.push_back(
+            {CardLine::Kind::Note, tr("Further lines, which Copy includes: %1").arg(m_lines.size() - Most)});
     m_view->setVisible(matrix().columnCount() > 1);
     m_view->setAccessibleDescription(spoken.join(u' '));
     const bool isWhole = !m_lines.empty() && m_lines.front().state == State::Ok;

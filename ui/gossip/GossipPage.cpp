@@ -15,6 +15,7 @@
 #include "ui/parts/Label.h"
 #include "ui/parts/ScrollArea.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/TextTableView.h"
 
 #include <QApplication>
@@ -267,7 +268,7 @@ void GossipPage::showMatrices(const ClusterState &state, const std::vector<Belie
 void GossipPage::announce(const QString &sentence)
 {
     if (!m_announced.isEmpty() && m_announced != sentence)
-        Q_EMIT announced(sentence);
+        speech::say(*this, sentence);
     m_announced = sentence;
 }
 

@@ -60,7 +60,11 @@ void MembersModel::setMembers(const ClusterState &state, const std::vector<Targe
         const TargetState &node = state.target(id);
         const QString &name = node.settings.name;
         const MemberStanding &standing = standings.at(name);
-        const std::optional<Severity> severity = isGrey ? Severity::Unknown : severityOfStanding(standing.kind);
+        const bool isDown = standing.kind == MemberStanding::Kind::Unknown && node.state == State::Critical &&
+                            node.facts.reachability.kind == Reachability::Kind::Down;
+        const std::optional<Severity> severity = isGrey   ? Severity::Unknown
+                                                 : isDown ? Severity::Critical
+                                                          : severityOfStanding(standing.kind);
         Row row{.key = name,
                 .cells = {Wording::plain(name, 64), gossipAddressOf(node),
                           nodes.size() == 1 ? tr("No other node")

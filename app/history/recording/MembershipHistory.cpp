@@ -21,6 +21,8 @@ constexpr int MostMembershipStates = 2000;
 constexpr qint64 SweepAfterGap = 60'000;
 /// Nodes notice a loss one after the other, first as a suspicion. Within this time, that is one change.
 constexpr qint64 OneChange = 60'000;
+/// The lists of all nodes are read within this time, at the default interval.
+constexpr qint64 OneRound = 20'000;
 
 /// Absent if the span is no news.
 std::optional<MembershipChange> changeAt(const std::vector<MemberSpan> &spans, std::size_t index)
@@ -31,15 +33,35 @@ std::optional<MembershipChange> changeAt(const std::vector<MemberSpan> &spans, s
     const MemberStanding before = index == 0 ? MemberStanding{Kind::Member} : spans[index - 1].standing;
     const MemberSpan *next = index + 1 < spans.size() && spans[index + 1].from == span.to ? &spans[index + 1] : nullptr;
     const bool isAway = span.standing.isAway();
-    const bool leadsToLoss = !isAway && next && span.to - span.from < OneChange && next->standing.isAway();
     const bool returns = !isAway && before.isAway();
-    if (kind == before.kind || (!returns && (kind == Kind::Member || leadsToLoss)))
+    if (kind == before.kind || (!returns && kind == Kind::Member))
         return std::nullopt;
     return MembershipChange{.at = span.from,
                             .nodes = {},
                             .standing = returns ? MemberStanding{Kind::Member} : span.standing,
                             .isExact = index > 0 && span.from - spans[index - 1].to < SweepAfterGap,
                             .lasted = next && !returns ? span.to - span.from : 0};
+}
+
+/// Nodes that lose each other are one change, and so are nodes that the same peers lose. `change` is of one node.
+bool joinEarlier(std::vector<MembershipChange> &changes, const MembershipChange &change)
+{
+    for (auto other = changes.rbegin(); other != changes.rend() && change.at - other->at < OneRound; ++other) {
+        if (other->nodes.contains(change.nodes.front()))
+            return false;
+        const QStringList &doubters = change.standing.doubters;
+        const bool isMutual = other->nodes == doubters && other->standing.doubters == change.nodes;
+        if (other->standing.kind != change.standing.kind || (!isMutual && other->standing.doubters != doubters))
+            continue;
+        other->nodes << change.nodes;
+        if (isMutual)
+            other->standing.doubters = other->nodes;
+        const bool endsAlike =
+            other->lasted > 0 && change.lasted > 0 && std::abs(other->lasted - change.lasted) < OneRound;
+        other->lasted = endsAlike ? std::max(other->lasted, change.lasted) : 0;
+        return true;
+    }
+    return false;
 }
 
 } // namespace
@@ -79,6 +101,11 @@ MembershipHistory MembershipHistory::read(const QString &recording, const Record
 void MembershipHistory::add(qint64 at, const ClusterState &state)
 {
     MemberStandings standings = storedStandingsOf(state);
+    for (const TargetStatePtr &target : state.targets) {
+        if (target->settings.isNode() && !m_spans.contains(target->settings.name) &&
+            standings.contains(target->settings.name))
+            m_nodes << target->settings.name;
+    }
     for (const auto &[node, spans] : m_spans)
         standings.try_emplace(node);
     const auto isAway = [&standings](const QString &node) { return standings.at(node).isAway(); };
@@ -92,6 +119,8 @@ void MembershipHistory::add(qint64 at, const ClusterState &state)
         if (!spans.empty()) {
             MemberSpan &last = spans.back();
             last.to = at;
+            if (last.standing.isAway() != standing.isAway())
+                m_turns.insert(at);
             // A node that is being cut off suspects all the others, which is no news about them.
             if (standing.kind == MemberStanding::Kind::Member && !last.standing.isAway() &&
                 at - last.from < OneChange && !last.standing.doubters.isEmpty() &&
@@ -125,38 +154,71 @@ std::vector<MemberSpan> MembershipHistory::spans(const QString &node, qint64 unt
         if (span.from < span.to)
             seen.push_back(std::move(span));
     }
-    return seen;
+    return settled(std::move(seen));
+}
+
+std::vector<MemberSpan> MembershipHistory::settled(std::vector<MemberSpan> seen) const
+{
+    using Kind = MemberStanding::Kind;
+    const auto isShort = [](const MemberSpan &span, qint64 limit) { return span.to - span.from < limit; };
+    std::vector<MemberSpan> left;
+    for (std::size_t i = 0; i < seen.size(); ++i) {
+        MemberSpan &span = seen[i];
+        // The lists of nodes that leave or return lack the members for a moment, too.
+        if (const auto turn = m_turns.lower_bound(span.from - OneRound);
+            span.standing.kind == Kind::Disputed && isShort(span, OneChange) && turn != m_turns.end() &&
+            *turn < span.from + OneRound)
+            span.standing = {Kind::Member};
+        if (left.empty() || left.back().to != span.from) {
+            left.push_back(span);
+            continue;
+        }
+        MemberSpan &last = left.back();
+        const Kind kind = span.standing.kind;
+        const bool isLull = !span.standing.isAway() && last.standing.isAway() && isShort(span, OneRound) &&
+                            i + 1 < seen.size() && seen[i + 1].from == span.to && seen[i + 1].standing.isAway();
+        const bool isInTrouble = kind != Kind::Member && last.standing.kind != Kind::Member;
+        const bool isWorse =
+            std::pair(span.standing.isAway(), kind) > std::pair(last.standing.isAway(), last.standing.kind);
+        if (isInTrouble && isWorse && isShort(last, OneChange)) { // the way into a loss
+            const qint64 from = last.standing.isAway() ? last.from : span.from;
+            if (left.size() > 1 && left[left.size() - 2].to == last.from)
+                left[left.size() - 2].to = from;
+            last = {from, span.to, span.standing};
+        } else if (kind == last.standing.kind || isLull || (isInTrouble && !isWorse && isShort(span, OneChange))) {
+            last.to = span.to;
+        } else {
+            left.push_back(span);
+        }
+    }
+    return left;
 }
 
 std::vector<MembershipChange> MembershipHistory::changes(qint64 from, qint64 until,
                                                          const std::vector<RecordingGap> &gaps) const
 {
-    std::map<std::tuple<qint64, MemberStanding::Kind, QStringList>, MembershipChange, std::greater<>> found;
-    for (const auto &[node, all] : m_spans) {
+    std::vector<MembershipChange> single;
+    for (const QString &node : m_nodes) {
         const std::vector<MemberSpan> seen = spans(node, until, gaps);
         for (std::size_t i = 0; i < seen.size(); ++i) {
-            const std::optional<MembershipChange> change = seen[i].to > from ? changeAt(seen, i) : std::nullopt;
+            std::optional<MembershipChange> change = seen[i].to > from ? changeAt(seen, i) : std::nullopt;
             if (!change || (change->at < from && change->standing.kind == MemberStanding::Kind::Member))
                 continue;
-            // Nodes that lose each other are one change, and so are nodes that the same peers lose.
-            QStringList involved = change->standing.doubters;
-            if (involved.size() == 1 && found.contains({change->at, change->standing.kind, {node}})) {
-                MembershipChange &other = found[{change->at, change->standing.kind, {node}}];
-                if (other.nodes == involved) {
-                    other.standing.doubters = other.nodes << node;
-                    continue;
-                }
-            }
-            MembershipChange &same =
-                found.try_emplace({change->at, change->standing.kind, std::move(involved)}, *change).first->second;
-            same.nodes << node;
-            same.lasted = same.lasted == change->lasted ? same.lasted : 0;
+            change->nodes << node;
+            single.push_back(std::move(*change));
         }
     }
+    std::ranges::stable_sort(single, {}, &MembershipChange::at);
     std::vector<MembershipChange> changes;
-    changes.reserve(found.size());
-    for (auto &[key, change] : found)
-        changes.push_back(std::move(change));
+    for (MembershipChange &change : single) {
+        if (!joinEarlier(changes, change))
+            changes.push_back(std::move(change));
+    }
+    for (MembershipChange &change : changes) {
+        for (QStringList *names : {&change.nodes, &change.standing.doubters})
+            std::ranges::sort(*names, {}, [this](const QString &name) { return m_nodes.indexOf(name); });
+    }
+    std::ranges::reverse(changes);
     return changes;
 }
 

@@ -5,6 +5,8 @@
 #include "diagnosis/MemberStanding.h"
 #include "history/recording/RecordingOutline.h"
 
+#include <set>
+
 namespace rollcall {
 
 /// A time in which a node's standing was seen and stayed the same. Times are UTC in milliseconds since 1970.
@@ -15,7 +17,7 @@ struct MemberSpan
     MemberStanding standing;
 };
 
-/// Nodes whose standing changed in the same way at the same time.
+/// Nodes whose standing changed in the same way, within seconds of each other.
 struct MembershipChange
 {
     qint64 at = 0;
@@ -41,7 +43,12 @@ public:
     std::vector<MembershipChange> changes(qint64 from, qint64 until, const std::vector<RecordingGap> &gaps) const;
 
 private:
+    /// Nodes notice a loss or a return one after the other. This leaves out the standings on the way.
+    std::vector<MemberSpan> settled(std::vector<MemberSpan> seen) const;
+
     std::map<QString, std::vector<MemberSpan>> m_spans; ///< by node; the last of each is open
+    QStringList m_nodes;                                ///< in the order of the cluster file
+    std::set<qint64> m_turns;                           ///< when a node was lost or came back
 };
 
 } // namespace rollcall

@@ -115,6 +115,38 @@ TEST_F(MembersModelTest, TheSuspicionsOnTheWayToALossAreNoChanges)
     EXPECT_EQ(changes(), "app1 and app2 lost app3 10+0");
 }
 
+TEST_F(MembersModelTest, ASplitThatHealsListByListIsOneReturn)
+{
+    const auto withStaleLists = [this](const std::vector<int> &stale) {
+        QJsonArray missing;
+        for (const int from : stale) {
+            for (int to = 1; to <= 12; ++to) {
+                if ((from <= 6) != (to <= 6))
+                    missing.append(QJsonObject{{u"from"_s, u"app%1"_s.arg(from)}, {u"to"_s, u"app%1"_s.arg(to)}});
+            }
+        }
+        return cluster(12).add(Code::ClusterSplit, {0}, {{u"missing"_s, missing}});
+    };
+    std::vector<int> stale{7, 1, 8, 9, 2, 3, 10, 11, 12, 4, 5, 6};
+    add(0, cluster(12));
+    add(10, withStaleLists(stale));
+    for (qint64 at = 15 * Minute; !stale.empty(); at += 900) {
+        stale.pop_back();
+        history.add(at, *withStaleLists(stale).state());
+    }
+    EXPECT_EQ(changes(), "app1, app2, app3 and 9 more rejoined 15+0 | "
+                         "app1, app2, app3 and 3 more lost app7, app8, app9 and 3 more 10+5 | "
+                         "app7, app8, app9 and 3 more lost app1, app2, app3 and 3 more 10+5");
+}
+
+TEST_F(MembersModelTest, ANodeThatIsMissedBeforeItIsKnownToBeDownIsOneChange)
+{
+    add(0, cluster(3));
+    add(10, thirdCutOff());
+    history.add(10 * Minute + 2300, *cluster(3).breakDown(2).state());
+    EXPECT_EQ(changes(), "app3 stopped answering 10+0");
+}
+
 TEST_F(MembersModelTest, TwoNodesLoseEachOther)
 {
     add(0, cluster(2));

@@ -272,14 +272,15 @@ TEST_F(GossipPageTest, CopiesMembersSentencesAndMatrix)
     EXPECT_EQ(QApplication::clipboard()->text(), text);
 }
 
-TEST_F(GossipPageTest, AChangeIsAnnouncedAndTheFirstSightIsNot)
+TEST_F(GossipPageTest, AChangeReachesScreenReadersWithoutAToast)
 {
     const ClusterKey key = clusters.add(agreed(3));
     open();
     EXPECT_EQ(announced(), QString());
     clusters.fixture(key).believe(0, 2, Belief::NotSeen);
     clusters.publish(key);
-    EXPECT_EQ(announced(), u"app1 does not see app3; app3 does see app1."_s);
+    EXPECT_TRUE(matrix().accessibleDescription().startsWith(u"app1 does not see app3; app3 does see app1."_s));
+    EXPECT_EQ(announced(), QString());
 }
 
 TEST_F(GossipPageTest, OldRowsShowTheirAgeAndAgeOn)
