@@ -106,13 +106,18 @@ AlertText textOfAlert(const QJsonObject &alert)
         add({}, u"This message is late: the problem is over."_s);
     const QJsonValue impact = (isOpen && problem.contains("impact"_L1) ? problem : alert)["impact"_L1];
     const QString proof = alert["proof"_L1].toString();
-    if (isOpen)
-        add(isLate ? u"At the time: "_s : u"Impact: "_s, impact[u"text"].toString());
+    const auto addImpact = [&] {
+        add(isLate ? u"At the time: "_s : u"Impact: "_s,
+            beyondShown(impact[u"text"].toString(), {story.headline.section(u": "_s, 0, 0)}).text);
+    };
+    const bool isImpactKnown = impact[u"level"] != "unknown"_L1;
+    if (isOpen && isImpactKnown)
+        addImpact();
     add({}, proof);
     add({}, alert["detail"_L1].toString());
     add(u"Still open: "_s, alert["stillOpen"_L1].toString());
     // What is not known of other things is no reason to doubt the proof.
-    if (!isOpen && (proof.isEmpty() || impact[u"level"] != "unknown"_L1))
+    if (!isOpen && (proof.isEmpty() || isImpactKnown))
         add(isLate ? u"At the time: "_s : u"Now: "_s, impact[u"text"].toString());
     if (const int dropped = alert["dropped"_L1].toInt(); dropped > 0)
         add(u"Earlier messages that may not have arrived: "_s, QString::number(dropped));
@@ -132,6 +137,8 @@ AlertText textOfAlert(const QJsonObject &alert)
         if (line.kind != ProblemOutline::Kind::Step && line.kind != ProblemOutline::Kind::Unknown)
             add({}, line.sentence());
     }
+    if (isOpen && !isImpactKnown) // the lines above tell more of what users notice
+        addImpact();
     const auto minuteOf = [](const QJsonValue &time) { return alertTime(time).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s); };
     const QString since = minuteOf(problem["since"_L1]);
     add(u"Since: "_s, abandoned.isObject() && minuteOf(abandoned[u"since"]) < since

@@ -13,18 +13,14 @@ namespace rollcall {
 
 namespace {
 
-/// What is read to see a fault of this kind. Null where an answer is all that it takes.
+/// What is read to see a fault of this kind. Null where sightOf() has other words.
 const char *witnessOf(ShownIn shownIn)
 {
     switch (shownIn) {
-    case ShownIn::Expectation:
-    case ShownIn::Probes:
-        return "the request that failed";
     case ShownIn::WebSocket:
         return "a test WebSocket";
     case ShownIn::Health:
     case ShownIn::HealthAndMetrics:
-    case ShownIn::Components:
         return "the health checks";
     case ShownIn::Members:
         return "the member lists";
@@ -65,7 +61,9 @@ const char *witnessOf(ShownIn shownIn)
     case ShownIn::Pods:
         return "the pods";
     case ShownIn::Log:
-        return "the log";
+    case ShownIn::Expectation:
+    case ShownIn::Probes:
+    case ShownIn::Components:
     case ShownIn::Unstated:
     case ShownIn::Itself:
     case ShownIn::Contact:
@@ -73,6 +71,19 @@ const char *witnessOf(ShownIn shownIn)
         break;
     }
     return nullptr;
+}
+
+/// With %1 for the place; empty where an answer is all that it takes.
+QString sightOf(ShownIn shownIn)
+{
+    if (const char *witness = witnessOf(shownIn))
+        return u"a new look at "_s + QLatin1StringView(witness) + u"%1 found the fault gone"_s;
+    if (shownIn == ShownIn::Log)
+        return u"the error is no longer logged%1"_s;
+    // A component may have failed a health check, or a test message.
+    const bool isOfCheck =
+        shownIn == ShownIn::Expectation || shownIn == ShownIn::Probes || shownIn == ShownIn::Components;
+    return isOfCheck ? u"the check that failed passes again%1"_s : QString();
 }
 
 /// Of the activities that it harmed, those that have succeeded since its last failure and fail no more.
@@ -117,10 +128,10 @@ QString proofOfRecovery(const ClusterState &state, const Incident &incident)
     }
     names.removeDuplicates();
     const QString where = names.isEmpty() ? QString() : u" (%1)"_s.arg(phrases.list(names, 3));
-    if (const char *witness = witnessOf(shownIn);
-        isSeen && witness && (clauses.isEmpty() || !isOfActivity(incident.code)))
-        clauses << u"a new look at %1%2 found the fault gone"_s.arg(QLatin1StringView(witness), where);
-    else if (isSeen && !witness && shownIn != ShownIn::Itself && !names.isEmpty())
+    if (const QString sight = sightOf(shownIn);
+        isSeen && !sight.isEmpty() && (clauses.isEmpty() || !isOfActivity(incident.code)))
+        clauses << sight.arg(where);
+    else if (isSeen && sight.isEmpty() && shownIn != ShownIn::Itself && !names.isEmpty())
         clauses << (names.size() == 1 ? u"%1 answers as it should"_s : u"%1 answer as they should"_s)
                        .arg(phrases.list(names, 3));
     return clauses.isEmpty() ? QString() : phrases.sentence(clauses);

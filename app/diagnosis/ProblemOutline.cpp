@@ -24,8 +24,9 @@ struct KindWords
 };
 
 /// By kind. `{}` stands for a quote's count or a change's time.
-constexpr std::array<KindWords, 7> WordsOfKinds{{
+constexpr std::array<KindWords, 8> WordsOfKinds{{
     {{}, {}, {}, "Cause: "_L1},
+    {{}, {}, {}, {}},
     {"Evidence"_L1, "found"_L1, "warning"_L1, {}},
     {"The server says"_L1, "{}"_L1, "time"_L1, "The server says, {}: "_L1},
     {"Changed shortly before"_L1, "{}"_L1, "time"_L1, "Changed at {} UTC: "_L1},
@@ -41,20 +42,27 @@ QString withFigure(QString words, const ProblemOutline::Line &line)
                                                                 : u"%1 times"_s.arg(line.count));
 }
 
-/// What the sentence adds to those that are shown. A headline is often its beginning.
-QString beyondShown(const QString &sentence, const QStringList &shown, const Wording &wording)
+} // namespace
+
+ProblemOutline::Line beyondShown(const QString &sentence, const QStringList &shown, const Wording &wording)
 {
-    static const QRegularExpression Rest(uR"(^\h?(?:[:;] |：)(.+)[.。]$)"_s);
+    // Only a colon leads to a cause. After the others comes a consequence, or a list.
+    static const QRegularExpression Rest(
+        uR"(^\h?(?|(: |：)(.+)|()(?:; |, (?:and|so|und|et|y) )(.+)|()[(（]([^(（]+)[)）])[.。]$)"_s);
     if (isSaidIn(shown.join(u'\n'), sentence))
         return {};
     for (const QString &start : shown) {
-        if (const auto rest = Rest.match(sentence.mid(start.size())); sentence.startsWith(start) && rest.hasMatch())
-            return Phrases(wording.language(), nullptr).sentence({rest.captured(1)});
+        if (const auto rest = Rest.match(sentence.mid(start.size())); sentence.startsWith(start) && rest.hasMatch()) {
+            // Capitals would change a name such as node1.
+            const QString words = rest.captured(2);
+            const bool isName = words.section(u' ', 0, 0).contains(QRegularExpression(uR"([\d._-])"_s));
+            const QString said = Phrases(wording.language(), nullptr).sentence({words});
+            return {rest.capturedLength(1) > 0 ? LineKind::Cause : LineKind::Detail,
+                    isName ? QString(words.front() + said.mid(1)) : said};
+        }
     }
-    return sentence;
+    return {LineKind::Cause, sentence};
 }
-
-} // namespace
 
 QString ProblemOutline::Line::sentence() const
 {
@@ -95,7 +103,7 @@ void ProblemOutline::write(ReportWriter &out) const
                         : needsChange             ? QString(section + " (UTC)"_L1)
                                                   : QString(section + " (UTC; may be a coincidence)"_L1));
         }
-        if (line.kind == Kind::Cause)
+        if (line.kind <= Kind::Detail)
             out.paragraph({line.text});
         else if (line.kind == Kind::Step)
             steps.push_back(instructionOf(line.step));
@@ -111,8 +119,8 @@ ProblemOutline outlineOf(const ProblemStory &story, const ProblemOutline::Option
     std::vector<ProblemOutline::Line> &lines = outline.lines;
     const QString apart = options.setsQuotesApart && !story.quotes.empty() ? story.quotes.front().text : QString();
     const QString sentence = apart.isEmpty() ? story.sentence : QString(story.sentence).remove(u": "_s + apart);
-    if (const QString cause = beyondShown(sentence, options.shown, wording); !cause.isEmpty())
-        lines.push_back({LineKind::Cause, cause});
+    if (ProblemOutline::Line first = beyondShown(sentence, options.shown, wording); !first.text.isEmpty())
+        lines.push_back(std::move(first));
     // Incidents and bundles of every release store finished sentences, so a repetition can only be told by its words.
     QString said = options.shown.join(u'\n') + u'\n' + sentence;
     std::size_t checks = 0;
@@ -154,10 +162,10 @@ QStringList resultLines(const Step &step)
 
 ReportWriter::Instruction instructionOf(const Step &step)
 {
-    ReportWriter::Instruction instruction{step.text, promptedCommand(step), resultLines(step)};
-    if (!step.source.isEmpty())
-        instruction.details << u"see "_s + step.source;
-    return instruction;
+    return {.text = step.text,
+            .command = promptedCommand(step),
+            .details = resultLines(step),
+            .note = step.source.isEmpty() ? QString() : QString(u"See "_s + step.source)};
 }
 
 } // namespace rollcall

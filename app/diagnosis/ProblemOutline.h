@@ -10,8 +10,8 @@ namespace rollcall {
 /// What is said of a problem, for the window, the terminal, reports and alerts alike. Nothing stands in it twice.
 struct ProblemOutline
 {
-    /// In the order of the lines. Those before Step say why.
-    enum class Kind { Cause, Found, Quote, Change, Step, RuledOut, Unknown };
+    /// In the order of the lines. Those before Step say why. A Detail goes on from a sentence that is shown.
+    enum class Kind { Cause, Detail, Found, Quote, Change, Step, RuledOut, Unknown };
     struct Line
     {
         Kind kind = Kind::Cause;
@@ -44,6 +44,9 @@ struct ProblemOutline
 
 ProblemOutline outlineOf(const ProblemStory &story, const ProblemOutline::Options &options,
                          const Wording &wording = {});
+
+/// What a sentence adds to those that are shown, which is often only its end. Without text if it adds nothing.
+ProblemOutline::Line beyondShown(const QString &sentence, const QStringList &shown, const Wording &wording = {});
 
 /// `app1$ uptime`; empty if the step has no command.
 QString promptedCommand(const Step &step);

@@ -83,6 +83,7 @@ void HtmlWriter::instructions(const std::vector<Instruction> &all, Order order)
         m_body += u"<li>"_s + cleaned(each.text).toHtmlEscaped();
         code(each.command);
         list(each.details);
+        paragraph({each.note});
         m_body += u"</li>\n"_s;
     }
     m_body += order == Order::Numbered ? u"</ol>\n"_s : u"</ul>\n"_s;

@@ -70,6 +70,8 @@ void MarkdownWriter::instructions(const std::vector<Instruction> &all, Order ord
             lines << indent + cleaned(each.command).replace(u'\n', indent) + u'\n';
         for (const QString &detail : each.details)
             lines << inside + u"- "_s + escaped(detail);
+        if (!each.note.isEmpty())
+            lines << u'\n' + inside + escaped(each.note);
     }
     m_blocks << lines.join(u'\n').trimmed();
 }

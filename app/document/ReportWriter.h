@@ -34,6 +34,7 @@ public:
         QString command = {};
         QStringList details = {}; ///< what the command may show, or more about the text
         bool isTask = false;      ///< gets a box to tick, where the format has one
+        QString note = {};        ///< below the details
     };
     enum class Order { Numbered, Loose };
 

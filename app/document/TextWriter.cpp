@@ -67,6 +67,8 @@ void TextWriter::instructions(const std::vector<Instruction> &all, Order order)
             m_text += u"       "_s + cleaned(each.command) + u'\n';
         for (const QString &detail : each.details)
             add(isNumbered ? u"     - "_s : u"      "_s, detail);
+        if (!each.note.isEmpty())
+            add(u"     "_s, each.note);
     }
 }
 

@@ -15,6 +15,7 @@
 #include "ui/widgets/GuideMarkView.h"
 #include "ui/widgets/HostConsent.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/TextTableView.h"
 #include "ui/widgets/WrapLayout.h"
 
@@ -272,7 +273,7 @@ void BundlePage::refresh()
     if (std::exchange(m_phase, phase) == phase || !shown)
         return;
     if (phase != BundleJob::Phase::Collecting || !shown->items().empty()) // not "0 of 0"
-        Q_EMIT announced(m_summary->text());
+        speech::say(*this, m_summary->text());
     // The button that had the focus is hidden now.
     for (QPushButton *next : {m_cancel, m_save, m_folder, m_collect}) {
         if (next->isVisible()) {

@@ -332,6 +332,9 @@ void ProblemSheet::add(const ProblemOutline &outline, QDate today, const Options
         case ProblemOutline::Kind::Cause:
             why.push_back({Kind::Text, line.text});
             break;
+        case ProblemOutline::Kind::Detail:
+            evidence.push_back({Kind::Note, line.text});
+            break;
         case ProblemOutline::Kind::Found:
             (leading-- > 0 ? evidence : rest)
                 .push_back({.kind = Kind::Check, .text = line.text, .tone = Tone::Warning});

@@ -30,6 +30,7 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSettings>
+#include <QTemporaryDir>
 
 namespace rollcall::test {
 namespace {
@@ -208,7 +209,7 @@ protected:
         const ClusterStatePtr state = stableOf(live.state(key));
         const Problem problem = *card().problem();
         const ProblemStory story = storyOf(*state, problem, words::wording());
-        const std::vector<TargetId> affected = problem.affected();
+        const std::vector<TargetId> &affected = problem.affected();
         SCOPED_TRACE(story.sentence.toStdString());
         QApplication::clipboard()->clear();
         button->click();

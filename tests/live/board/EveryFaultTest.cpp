@@ -65,8 +65,11 @@ TEST(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
         }
         const ProblemStory story = storyOf(*state, diagnosisOf(*state)->problems.at(0), words::wording());
         const QString why = QString::fromStdString(textInSight(card, u"boardWhy"_s));
-        const QString said = QString::fromStdString(textInSight(*whole.window, u"header"_s)) + why;
-        for (const QString &clause : story.sentence.chopped(1).section(u':', 0, 0).split(u"; "_s))
+        const QString said =
+            QString::fromStdString(textInSight(*whole.window, u"header"_s) + textInSight(card, u"boardEvidence"_s)) +
+            why;
+        for (const QString &clause :
+             story.sentence.chopped(1).section(u':', 0, 0).split(QRegularExpression(u"; | [(]|[)]"_s)))
             EXPECT_TRUE(said.contains(clause, Qt::CaseInsensitive)) << qPrintable(said);
         EXPECT_FALSE(why.contains(story.headline + u"."_s) || why.contains(story.headline + u":"_s)) << qPrintable(why);
         EXPECT_NE(textInSight(card, u"boardEvidence"_s) + textInSight(card, u"boardQuotes"_s), "");

@@ -101,7 +101,7 @@ TEST_P(ActivityOutputs, NameItOnce)
     ASSERT_TRUE(watched.demo.mend().ok());
     EXPECT_TRUE(awaitMessage("RESOLVED")) << messages();
     EXPECT_FALSE(alerts.constLast()[u"proof"].toString().isEmpty()) << messages();
-    EXPECT_THAT(textOfAlert(alerts.constFirst()).lines.first().toStdString(), testing::StartsWith("Impact: "));
+    EXPECT_FALSE(textOfAlert(alerts.constFirst()).lines.first().contains(u"impact on users is unknown")) << messages();
     const auto news = [](const QJsonObject &alert) {
         return QJsonArray{alert[u"event"] == u"resolved"_s, alert[u"problem"][u"code"],
                           alert[u"problem"][u"activities"]};

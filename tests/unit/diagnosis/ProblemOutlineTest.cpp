@@ -37,6 +37,19 @@ TEST(ProblemOutline, LeavesOutWhatTheReaderSeesAlready)
     EXPECT_TRUE(outlineOf(story, {{story.sentence}}).only(ProblemOutline::Kind::Cause).empty());
 }
 
+TEST(ProblemOutline, OnlyAColonLeadsToACause)
+{
+    const auto rest = [](const QString &ending) {
+        return beyondShown(u"app1 fails"_s + ending, {u"app1 fails"_s}).sentence().toStdString();
+    };
+    EXPECT_EQ(rest(u": its disk is full."_s), "Cause: Its disk is full.");
+    EXPECT_EQ(rest(u": db1 refuses it."_s), "Cause: db1 refuses it.");
+    EXPECT_EQ(rest(u"; its version is unknown."_s), "Its version is unknown.");
+    EXPECT_EQ(rest(u", and it elects itself leader."_s), "It elects itself leader.");
+    EXPECT_EQ(rest(u" (a file cannot be read: HTTP 404)."_s), "A file cannot be read: HTTP 404.");
+    EXPECT_EQ(rest(u" (twice) and hangs (once)."_s), "Cause: app1 fails (twice) and hangs (once).");
+}
+
 TEST(ProblemOutline, AQuoteThatStandsApartLeavesTheSentence)
 {
     const ProblemOutline outline = outlineOf(refusedPosts(), {.setsQuotesApart = true});

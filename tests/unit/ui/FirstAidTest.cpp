@@ -126,8 +126,7 @@ TEST_F(FirstAidTest, ALinkIsBrokenOnlyWhereThatWasObserved)
     fixture.target(1).facts.reachability.failure = NetFailure::Timeout;
     const BoardShape shape = BoardShape::of(show().model());
     std::vector<BoardShape::Path> paths;
-    for (const BoardShape::Part &node : shape.nodes)
-        paths.push_back(node.up);
+    std::ranges::transform(shape.nodes, std::back_inserter(paths), &BoardShape::Part::up);
     EXPECT_THAT(paths, testing::ElementsAre(Broken, Unobserved, Works));
 }
 
