@@ -2041,10 +2041,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Testen und speichern</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
-        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund; haben Sie keinen, bewahren Sie eine Kopie auf.</translation>
-    </message>
-    <message>
         <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
         <translation>Führen Sie dies auf dem Primärserver aus, um eine Rolle nur zum Lesen anzulegen. Der Befehl fragt nach einem neuen Passwort; eine vorhandene Rolle behält ihres. Lassen Sie die Rolle dann in pg_hba.conf zu.</translation>
     </message>
@@ -2055,6 +2051,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
         <translation>Mit dem ssh-Zugang des Knotens liest Rollcall diese Datenbank in ihrem Container. Füllen Sie dieses Formular nur aus, um stattdessen einen veröffentlichten Port zu nutzen.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
+        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund; haben Sie keinen, bietet die Einrichtung eine private Datei an.</translation>
     </message>
 </context>
 <context>
@@ -5491,12 +5491,12 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Das ist kein Token. Kopieren Sie es erneut, ohne weiteren Text.</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
-        <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, bewahren Sie eine Kopie auf. Es geht nur an: %1</translation>
-    </message>
-    <message>
         <source>Save and Test</source>
         <translation>Speichern und testen</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
+        <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, bietet die Einrichtung eine private Datei an. Es geht nur an: %1</translation>
     </message>
 </context>
 <context>
@@ -20647,6 +20647,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
         <translation>{node} ist Leader und hat JobSettings.RunScheduler ausgeschaltet; daher werden keine wiederkehrenden Jobs eingeplant.</translation>
     </message>
+    <message>
+        <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
+        <translation>Eine private Datei ersetzt den Schlüsselbund. Sie muss Ihnen gehören, und niemand sonst darf sie lesen (chmod 600).</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -21018,6 +21022,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>What to do</source>
         <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>Further lines, which Copy includes: %1</source>
+        <translation>Weitere Zeilen, die „Kopieren“ enthält: %1</translation>
     </message>
 </context>
 <context>
@@ -24040,6 +24048,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Found at the time</source>
         <translation>Damals festgestellt</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Beleg</translation>
     </message>
 </context>
 <context>

@@ -2041,10 +2041,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Probar y guardar</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
-        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero; si no tiene, conserve una copia.</translation>
-    </message>
-    <message>
         <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
         <translation>Ejecute esto en el primario para crear un rol de solo lectura. Se pide una contraseña nueva; un rol existente conserva la suya. Después admita el rol en pg_hba.conf.</translation>
     </message>
@@ -2055,6 +2051,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
         <translation>Con el acceso ssh del nodo, Rollcall lee esta base de datos en su contenedor. Rellene este formulario solo si prefiere conectarse a un puerto publicado.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
+        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero; si no tiene, se le ofrecerá un archivo privado.</translation>
     </message>
 </context>
 <context>
@@ -5491,12 +5491,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Esto no es un token. Cópielo de nuevo, sin más texto.</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
-        <translation>Se guarda en su llavero; si no tiene, conserve una copia. Solo se envía a: %1</translation>
-    </message>
-    <message>
         <source>Save and Test</source>
         <translation>Guardar y probar</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
+        <translation>Se guarda en su llavero; si no tiene, se le ofrecerá un archivo privado. Solo se envía a: %1</translation>
     </message>
 </context>
 <context>
@@ -20647,6 +20647,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
         <translation>{node} es el líder y tiene JobSettings.RunScheduler desactivado, por lo que no se programan tareas periódicas.</translation>
     </message>
+    <message>
+        <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
+        <translation>Un archivo privado sustituye al llavero. Debe ser suyo, y nadie más debe poder leerlo (chmod 600).</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -21018,6 +21022,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>What to do</source>
         <translation>Qué hacer</translation>
+    </message>
+    <message>
+        <source>Further lines, which Copy includes: %1</source>
+        <translation>Más líneas, que «Copiar» incluye: %1</translation>
     </message>
 </context>
 <context>
@@ -24040,6 +24048,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Found at the time</source>
         <translation>Observado en su momento</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Evidencia</translation>
     </message>
 </context>
 <context>

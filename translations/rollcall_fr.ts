@@ -2041,10 +2041,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Tester et enregistrer</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
-        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau&#xa0;; sans trousseau, gardez-en une copie.</translation>
-    </message>
-    <message>
         <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
         <translation>Exécutez ceci sur le primaire pour créer un rôle en lecture seule. Un nouveau mot de passe est demandé&#xa0;; un rôle existant garde le sien. Autorisez ensuite le rôle dans pg_hba.conf.</translation>
     </message>
@@ -2055,6 +2051,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
         <translation>Avec l’accès ssh du nœud, Rollcall lit cette base dans son conteneur. Ne remplissez ce formulaire que pour vous connecter plutôt à un port publié.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
+        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau ; sans trousseau, un fichier privé vous est proposé.</translation>
     </message>
 </context>
 <context>
@@ -5180,11 +5180,11 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>Access log: %1</source>
-        <translation>Journal d’accès : %1</translation>
+        <translation>Journal d’accès&#xa0;: %1</translation>
     </message>
     <message>
         <source>Why a node is down; which requests of users fail</source>
-        <translation>Pourquoi un nœud est en panne ; quelles requêtes échouent</translation>
+        <translation>Pourquoi un nœud est en panne&#xa0;; quelles requêtes échouent</translation>
     </message>
 </context>
 <context>
@@ -5491,12 +5491,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Ce n’est pas un jeton. Copiez-le à nouveau, sans autre texte.</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
-        <translation>Il va dans votre trousseau&#xa0;; sans trousseau, gardez-en une copie. Il n’est envoyé qu’à&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Save and Test</source>
         <translation>Enregistrer et tester</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
+        <translation>Il va dans votre trousseau ; sans trousseau, un fichier privé vous est proposé. Il n’est envoyé qu’à : %1</translation>
     </message>
 </context>
 <context>
@@ -20339,15 +20339,15 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
-        <translation>{file} ne contient presque aucun succès, donc peut-être que les erreurs ; seules ses erreurs serveur ont été évaluées</translation>
+        <translation>{file} ne contient presque aucun succès, donc peut-être que les erreurs&#xa0;; seules ses erreurs serveur ont été évaluées</translation>
     </message>
     <message>
         <source>{file} shows version {version}; its metrics were not judged</source>
-        <translation>{file} indique la version {version} ; ses métriques n’ont pas été évaluées</translation>
+        <translation>{file} indique la version {version}&#xa0;; ses métriques n’ont pas été évaluées</translation>
     </message>
     <message>
         <source>settings read from {file}: {count}</source>
-        <translation>paramètres lus dans {file} : {count}</translation>
+        <translation>paramètres lus dans {file}&#xa0;: {count}</translation>
     </message>
     <message>
         <source>The log of {node} ends at {time} UTC.</source>
@@ -20355,7 +20355,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Resolved: {finding}</source>
-        <translation>Résolu : {finding}</translation>
+        <translation>Résolu&#xa0;: {finding}</translation>
     </message>
     <message>
         <source>The checks found no problem when this was collected.</source>
@@ -20371,7 +20371,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Some files were not read; the others show no problem.</source>
-        <translation>Certains fichiers n’ont pas été lus ; les autres ne montrent aucun problème.</translation>
+        <translation>Certains fichiers n’ont pas été lus&#xa0;; les autres ne montrent aucun problème.</translation>
     </message>
     <message>
         <source>{words} (once on {nodes})</source>
@@ -20395,11 +20395,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>1 of {total} log entries was not understood; see {place}</source>
-        <translation>1 entrée de journal sur {total} n’a pas été comprise ; voir {place}</translation>
+        <translation>1 entrée de journal sur {total} n’a pas été comprise&#xa0;; voir {place}</translation>
     </message>
     <message>
         <source>{count} of {total} log entries were not understood; see {place}</source>
-        <translation>{count} entrées de journal sur {total} n’ont pas été comprises ; voir {place}</translation>
+        <translation>{count} entrées de journal sur {total} n’ont pas été comprises&#xa0;; voir {place}</translation>
     </message>
     <message>
         <source>UTC is assumed for the times without a zone in {files}</source>
@@ -20419,7 +20419,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>These files cannot be judged: {why}.</source>
-        <translation>Ces fichiers ne peuvent pas être évalués : {why}.</translation>
+        <translation>Ces fichiers ne peuvent pas être évalués&#xa0;: {why}.</translation>
     </message>
     <message>
         <source>These files show nothing wrong.</source>
@@ -20427,7 +20427,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>{clause}; the others show nothing wrong.</source>
-        <translation>{clause} ; le reste ne montre rien d’anormal.</translation>
+        <translation>{clause}&#xa0;; le reste ne montre rien d’anormal.</translation>
     </message>
     <message>
         <source>It began when the version changed from {before} to {after}.</source>
@@ -20435,11 +20435,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Still failing when collected: one path has failed since {time}, and no other was tried.</source>
-        <translation>Toujours en échec lors de la collecte : un chemin échoue depuis {time}, et aucun autre n’a été essayé.</translation>
+        <translation>Toujours en échec lors de la collecte&#xa0;: un chemin échoue depuis {time}, et aucun autre n’a été essayé.</translation>
     </message>
     <message>
         <source>Not working when collected: no request has succeeded since {time}.</source>
-        <translation>Hors service lors de la collecte : aucune requête n’a réussi depuis {time}.</translation>
+        <translation>Hors service lors de la collecte&#xa0;: aucune requête n’a réussi depuis {time}.</translation>
     </message>
     <message>
         <source>what had failed succeeded at {time}, just before the log ends</source>
@@ -20463,7 +20463,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>{clause}; the files do not say since when.</source>
-        <translation>{clause} ; les fichiers ne disent pas depuis quand.</translation>
+        <translation>{clause}&#xa0;; les fichiers ne disent pas depuis quand.</translation>
     </message>
     <message>
         <source>{clause}, since {time} UTC or earlier.</source>
@@ -20475,7 +20475,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Not running when collected: the server was shut down at {time}.</source>
-        <translation>À l’arrêt lors de la collecte : le serveur a été arrêté à {time}.</translation>
+        <translation>À l’arrêt lors de la collecte&#xa0;: le serveur a été arrêté à {time}.</translation>
     </message>
     <message>
         <source>a server was shut down at {time}, and nothing succeeds after that</source>
@@ -20535,11 +20535,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Working when collected: {why}.</source>
-        <translation>Fonctionnait lors de la collecte : {why}.</translation>
+        <translation>Fonctionnait lors de la collecte&#xa0;: {why}.</translation>
     </message>
     <message>
         <source>Cannot tell whether it worked when collected: {why}.</source>
-        <translation>Impossible de dire si cela fonctionnait lors de la collecte : {why}.</translation>
+        <translation>Impossible de dire si cela fonctionnait lors de la collecte&#xa0;: {why}.</translation>
     </message>
     <message>
         <source>suspected by {by}</source>
@@ -20605,7 +20605,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Choisissez ensuite « Vérifier maintenant » ou relancez Rollcall. Un mot de passe refusé est retenu, car le répéter verrouillerait le compte.</translation>
+        <translation>Choisissez ensuite «&#xa0;Vérifier maintenant&#xa0;» ou relancez Rollcall. Un mot de passe refusé est retenu, car le répéter verrouillerait le compte.</translation>
     </message>
     <message>
         <source>a test user cannot log in</source>
@@ -20633,7 +20633,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>{clause} ({got}; expected: {expected})</source>
-        <translation>{clause} ({got} ; attendu : {expected})</translation>
+        <translation>{clause} ({got}&#xa0;; attendu&#xa0;: {expected})</translation>
     </message>
     <message>
         <source>not asked through the proxy</source>
@@ -20645,7 +20645,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
-        <translation>{node} est le leader et JobSettings.RunScheduler y est désactivé : aucune tâche récurrente n’est donc planifiée.</translation>
+        <translation>{node} est le leader et JobSettings.RunScheduler y est désactivé&#xa0;: aucune tâche récurrente n’est donc planifiée.</translation>
+    </message>
+    <message>
+        <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
+        <translation>Un fichier privé remplace le trousseau. Il doit vous appartenir, et personne d’autre ne doit pouvoir le lire (chmod 600).</translation>
     </message>
 </context>
 <context>
@@ -21018,6 +21022,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>What to do</source>
         <translation>Que faire</translation>
+    </message>
+    <message>
+        <source>Further lines, which Copy includes: %1</source>
+        <translation>Autres lignes, incluses par « Copier » : %1</translation>
     </message>
 </context>
 <context>
@@ -23227,7 +23235,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Copy the members and who sees whom as Markdown</source>
-        <translation>Copier les membres et « Qui voit qui » en Markdown</translation>
+        <translation>Copier les membres et «&#xa0;Qui voit qui&#xa0;» en Markdown</translation>
     </message>
     <message>
         <source>by API</source>
@@ -24040,6 +24048,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Found at the time</source>
         <translation>Constaté à ce moment-là</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Preuves</translation>
     </message>
 </context>
 <context>
@@ -25123,19 +25135,19 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Rejoined %1</source>
-        <translation>Réintégré : %1</translation>
+        <translation>Réintégré&#xa0;: %1</translation>
     </message>
     <message>
         <source>Left %1</source>
-        <translation>Sorti : %1</translation>
+        <translation>Sorti&#xa0;: %1</translation>
     </message>
     <message>
         <source>Lost %1</source>
-        <translation>Perdu : %1</translation>
+        <translation>Perdu&#xa0;: %1</translation>
     </message>
     <message>
         <source>In doubt %1</source>
-        <translation>Incertain : %1</translation>
+        <translation>Incertain&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 or earlier</source>
@@ -25190,7 +25202,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>%1 to %2: %3</source>
-        <translation>De %1 à %2 : %3</translation>
+        <translation>De %1 à %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>member, but known only in part</source>
@@ -25218,7 +25230,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Earlier changes: %1</source>
-        <translation>Changements antérieurs : %1</translation>
+        <translation>Changements antérieurs&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -25297,7 +25309,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>No keychain holds them, so you must enter them after each start, and commands cannot use them. Private files avoid that. They are not encrypted, but only you can read them.</source>
-        <translation>Aucun trousseau ne les conserve : il faut les saisir à chaque lancement, et les commandes ne peuvent pas s’en servir. Des fichiers privés évitent cela. Ils ne sont pas chiffrés, mais vous seul pouvez les lire.</translation>
+        <translation>Aucun trousseau ne les conserve&#xa0;: il faut les saisir à chaque lancement, et les commandes ne peuvent pas s’en servir. Des fichiers privés évitent cela. Ils ne sont pas chiffrés, mais vous seul pouvez les lire.</translation>
     </message>
     <message>
         <source>Keep in Private Files</source>
@@ -26488,7 +26500,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Paste the value for “%1”. It replaces the old one right away.</source>
-        <translation>Collez la valeur de « %1 ». Elle remplace aussitôt l’ancienne.</translation>
+        <translation>Collez la valeur de «&#xa0;%1&#xa0;». Elle remplace aussitôt l’ancienne.</translation>
     </message>
 </context>
 <context>
@@ -27615,7 +27627,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Ceci est un enregistrement : son seuil n’est pas modifiable.</translation>
+        <translation>Ceci est un enregistrement&#xa0;: son seuil n’est pas modifiable.</translation>
     </message>
     <message>
         <source>A node with more goroutines than this is reported. Press Enter to set it.</source>

@@ -2037,10 +2037,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>テストして保存</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
-        <translation>接続文字列も貼り付けられます。パスワードはキーチェーンに保存されます。ない場合は控えを保管してください。</translation>
-    </message>
-    <message>
         <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
         <translation>プライマリでこれを実行し、読み取り専用ロールを作成してください。新しいパスワードを求められますが、既存のロールのパスワードは変わりません。その後、pg_hba.conf で接続を許可します。</translation>
     </message>
@@ -2051,6 +2047,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>With the node&apos;s ssh login, Rollcall reads this database in its container. Fill in this form only to connect to a published port instead.</source>
         <translation>Rollcall はノードの ssh ログインを使い、コンテナー内でこのデータベースを読み取ります。代わりに公開ポートへ接続する場合のみ、このフォームに入力してください。</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
+        <translation>接続文字列も貼り付けられます。パスワードはキーチェーンに保存されます。ない場合は非公開ファイルに保存できます。</translation>
     </message>
 </context>
 <context>
@@ -5470,12 +5470,12 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>トークンではありません。余分な文字を含めずにコピーし直してください。</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
-        <translation>キーチェーンに保存されます。ない場合は控えを保管してください。送信先は次のみです: %1</translation>
-    </message>
-    <message>
         <source>Save and Test</source>
         <translation>保存してテスト</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
+        <translation>キーチェーンに保存されます。ない場合は非公開ファイルに保存できます。送信先は次のみです: %1</translation>
     </message>
 </context>
 <context>
@@ -20414,6 +20414,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>{node} is the leader and has JobSettings.RunScheduler off, so no recurring jobs are scheduled.</source>
         <translation>リーダーの {node} で JobSettings.RunScheduler が無効なため、定期ジョブがスケジュールされません。</translation>
     </message>
+    <message>
+        <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
+        <translation>キーチェーンの代わりに非公開ファイルを使用しています。所有者を自分にし、他のユーザーが読めないようにします（chmod 600）。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -20783,6 +20787,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>What to do</source>
         <translation>対処方法</translation>
+    </message>
+    <message>
+        <source>Further lines, which Copy includes: %1</source>
+        <translation>その他の行（コピーには含まれます）: %1</translation>
     </message>
 </context>
 <context>
@@ -23795,6 +23803,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Found at the time</source>
         <translation>当時の所見</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>根拠</translation>
     </message>
 </context>
 <context>

@@ -225,11 +225,6 @@ private:
 
 } // namespace
 
-std::unique_ptr<SecretStore> makeKeychainStore(std::chrono::milliseconds deadline)
-{
-    return std::make_unique<KeychainStore>(deadline);
-}
-
 std::unique_ptr<WritableStore> makeWritableKeychain(std::chrono::milliseconds deadline)
 {
     return std::make_unique<KeychainStore>(deadline);

@@ -30,10 +30,4 @@ std::unique_ptr<SecretStore> makeEnvironmentStore();
 /// It must belong to the user who runs the program, and the path must not end in a symbolic link.
 std::unique_ptr<SecretStore> makeFileStore();
 
-/// `{ "keychain": "NAME" }`: the entry NAME of the service `rollcall` in the desktop's keychain, through QtKeychain.
-/// There is no fallback: a locked or missing keychain, or one that does not answer within `deadline`, is an error.
-/// QtKeychain reports a locked keychain as a missing entry, so the secret service is queried to tell them apart
-/// (QtKeychain 0.13.2 with libsecret, seen with gnome-keyring 42.1).
-std::unique_ptr<SecretStore> makeKeychainStore(std::chrono::milliseconds deadline = std::chrono::minutes(1));
-
 } // namespace rollcall

@@ -18,8 +18,12 @@ public:
     virtual void remove(const QString &name, Done done) = 0;
 };
 
-/// The desktop's keychain, as in makeKeychainStore(). A request cannot be withdrawn, so one that missed its `deadline`
-/// may still take effect once the keychain's prompt is answered.
+/// `{ "keychain": "NAME" }`: the entry NAME of the service `rollcall` in the desktop's keychain, through QtKeychain.
+/// There is no fallback: a locked or missing keychain, or one that does not answer within `deadline`, is an error.
+/// QtKeychain reports a locked keychain as a missing entry, so the secret service is queried to tell them apart
+/// (QtKeychain 0.13.2 with libsecret, seen with gnome-keyring 42.1).
+/// A request cannot be withdrawn, so one that missed its `deadline` may still take effect once the keychain's prompt is
+/// answered.
 std::unique_ptr<WritableStore> makeWritableKeychain(std::chrono::milliseconds deadline = std::chrono::minutes(1));
 
 } // namespace rollcall

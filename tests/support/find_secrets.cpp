@@ -29,6 +29,7 @@ const std::vector<Place> &places()
          "the built-in cluster keeps its secrets where its cluster file says"},
         {u"[/%]rollcall[/%]recorders[/%]chat[/%](secrets|copies)[/%]keychain-[^/%]+$"_s,
          "Setup gives the recorder its secrets as private files"},
+        {u"[/%]secrets[/%]keychain-chat-1-[0-9a-f]+$"_s, "one test of Setup chooses a private file for its token"},
     };
     return the;
 }

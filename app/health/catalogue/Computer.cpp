@@ -125,6 +125,11 @@ public:
     static constexpr StepText secretKeychain[] = {
         {QT_TR_NOOP("Check that the keychain is running and unlocked, and that Rollcall may read it.")},
     };
+    static constexpr StepText secretInPlaceOfKeychain[] = {
+        {QT_TR_NOOP(
+             "A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600)."),
+         "ls -l \"${XDG_CONFIG_HOME:-$HOME/.config}/rollcall/secrets\""},
+    };
     static constexpr StepText secretAgain[] = {
         {QT_TR_NOOP("Copy the secret again, and save it on one line with nothing else beside it.")},
     };
@@ -136,6 +141,8 @@ public:
         const QString kind = s.word(u"kind");
         if (kind != "keychain"_L1)
             return kind == "file"_L1 ? Steps(secretFile) : secretVariable;
+        if (reason == "exposed"_L1 || reason == "foreign"_L1 || reason == "not_regular"_L1)
+            return secretInPlaceOfKeychain;
         const bool lacksValue = reason == "missing"_L1 || reason == "empty"_L1 || reason == "unusable"_L1;
         return lacksValue ? Steps(secretEntry) : secretKeychain;
     }

@@ -117,7 +117,7 @@ Result<Secret> ask(SecretStore &store, const QString &name)
 
 Error refusal(const QString &name)
 {
-    const auto keychain = makeKeychainStore();
+    const auto keychain = makeWritableKeychain();
     const auto secret = ask(*keychain, name);
     EXPECT_FALSE(secret.ok());
     return secret.ok() ? Error{} : secret.error();
@@ -129,7 +129,7 @@ void storedSecretIsRead()
 {
     const Keyring keyring;
     store(u"production-token"_s, "hunter2 Ä 中");
-    const auto keychain = makeKeychainStore();
+    const auto keychain = makeWritableKeychain();
     const auto secret = ask(*keychain, u"production-token"_s);
     ASSERT_TRUE(secret.ok()) << secret.error().message.toStdString();
     EXPECT_EQ(secret.value().reveal(), "hunter2 Ä 中");
@@ -169,7 +169,7 @@ void hangingKeychainMeetsTheDeadline()
     int answers = 0;
     QString code;
     QString message;
-    const auto keychain = makeKeychainStore(300ms);
+    const auto keychain = makeWritableKeychain(300ms);
     QElapsedTimer waiting;
     waiting.start();
     keychain->read(u"production-token"_s, [&](const Result<Secret> &secret) {
@@ -185,7 +185,7 @@ void hangingKeychainMeetsTheDeadline()
               "password?"_s);
     // The late answer reaches nobody: it has been answered once. What the store leaves behind ends by itself.
     keyring.resume();
-    const auto patient = makeKeychainStore();
+    const auto patient = makeWritableKeychain();
     EXPECT_TRUE(ask(*patient, u"production-token"_s).ok());
     EXPECT_EQ(answers, 1);
 }
@@ -195,11 +195,11 @@ void destroyedStoreStaysSilent()
     const Keyring keyring;
     store(u"production-token"_s, "hunter2");
     bool answered = false;
-    auto keychain = makeKeychainStore();
+    auto keychain = makeWritableKeychain();
     keychain->read(u"production-token"_s, [&answered](const Result<Secret> &) { answered = true; });
     QCoreApplication::processEvents(); // the question is on its way
     keychain.reset();
-    const auto other = makeKeychainStore();
+    const auto other = makeWritableKeychain();
     EXPECT_TRUE(ask(*other, u"production-token"_s).ok()); // asked later, answered later
     EXPECT_FALSE(answered);
 }
@@ -247,7 +247,7 @@ void entriesAreChanged()
 {
     const Keyring keyring;
     SecretVault vault(makeWritableKeychain());
-    const auto reader = makeKeychainStore();
+    const auto reader = makeWritableKeychain();
     vault.keepInMemory(u"a"_s, Secret("stopgap"));
     EXPECT_EQ(put(vault, u"a"_s, "first"), QString());
     EXPECT_EQ(put(vault, u"a"_s, "hunter2 Ä"), QString());
@@ -285,7 +285,7 @@ void changesMeetTheDeadline()
     keyring.hang();
     expectChangesToFail(u"keychain.timeout"_s, 100ms);
     keyring.resume();
-    EXPECT_EQ(valueIn(*makeKeychainStore(), u"other"_s), "hunter2");
+    EXPECT_EQ(valueIn(*makeWritableKeychain(), u"other"_s), "hunter2");
 }
 
 void denialIsTold()

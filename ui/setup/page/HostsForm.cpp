@@ -10,6 +10,7 @@
 #include "setup/ContainerSearch.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
+#include "ui/models/DatabaseAddress.h"
 #include "ui/models/Words.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/Fold.h"
