@@ -11,6 +11,7 @@
 #include <QBoxLayout>
 #include <QPainter>
 #include <QPushButton>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -77,7 +78,7 @@ void GuideSectionView::addHead()
 
 void GuideSectionView::addRows()
 {
-    if (!m_rows.empty() || m_section.rows.empty() || (m_fold && !m_fold->isOpen()))
+    if (m_rows.size() == m_section.rows.size() || (m_fold && !m_fold->isOpen()))
         return;
     // A screen reader knows none of these widgets yet, and would need seconds for their hundreds of events.
     const QAccessible::UpdateHandler usual = QAccessible::installUpdateHandler([](QAccessibleEvent *) {});
@@ -87,13 +88,18 @@ void GuideSectionView::addRows()
     column->setContentsMargins(0, 0, 0, 0);
     const bool isTable = !m_section.rows.front().cells.isEmpty() || !m_section.rows.front().label.isEmpty();
     column->setSpacing(isAcross ? m_theme.unit(2) : isTable ? 0 : m_theme.unit());
-    for (const GuideRow &row : m_section.rows) {
+    // Commands are slow to lay out, so a long list gets its first ones at once, and the others between events.
+    for (int scripts = 0; m_rows.size() < m_section.rows.size() && (!m_fold || scripts < 6);) {
+        const GuideRow &row = m_section.rows[m_rows.size()];
+        scripts += row.commands.empty() ? 0 : 1;
         m_rows.push_back(new GuideRowView(m_theme, row, m_section.isCondition, rows));
         column->addWidget(m_rows.back(), isAcross ? 1 : 0);
         Q_EMIT rowAdded(m_rows.back());
     }
     m_body->addWidget(rows);
     QAccessible::installUpdateHandler(usual);
+    if (m_rows.size() < m_section.rows.size())
+        QTimer::singleShot(0, this, &GuideSectionView::addRows);
 }
 
 bool GuideSectionView::fits(const GuideSection &section, const Place &place) const

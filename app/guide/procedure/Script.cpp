@@ -73,18 +73,21 @@ std::vector<HostScript> scriptsByHost(std::span<const ProcedureCommand> commands
         byHost[command.host].push_back(command);
     }
     std::vector<HostScript> scripts;
+    const std::vector<ProcedureCommand> *previous = nullptr;
     for (const QString &host : std::as_const(hosts)) {
         const std::vector<ProcedureCommand> &own = byHost[host];
+        if (previous && std::ranges::equal(own, *previous, {}, &ProcedureCommand::run, &ProcedureCommand::run)) {
+            scripts.back().host += u", "_s + host;
+            continue;
+        }
+        previous = &own;
         HostScript script{host, chained(own), {}};
         for (auto first = own.begin(), end = first; first != own.end(); first = end) {
             while (end != own.end() && (end->title.isEmpty() || end->title == first->title))
                 ++end;
             script.parts.push_back({host, chained({first, end}), first->title});
         }
-        if (!scripts.empty() && scripts.back().run == script.run)
-            scripts.back().host += u", "_s + host;
-        else
-            scripts.push_back(std::move(script));
+        scripts.push_back(std::move(script));
     }
     return scripts;
 }
