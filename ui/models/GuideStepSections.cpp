@@ -96,11 +96,14 @@ public:
                  .rows = {{.details = {GuideSections::tr("See %1").arg(Wording::plain(m_step.source, 400))}}}});
         GuideSection unmet{.id = u"unmet"_s, .heading = GuideSections::tr("Waiting for"), .isCondition = true};
         GuideSection met{.id = u"met"_s, .isFolded = true, .isCondition = true};
+        const GateStatus *asked = m_rollout.question();
         for (const GateStatus &each : m_rollout.gates()) {
             // Questions come one at a time, in their own section.
             const bool isQuestion = each.gate.kind == GateKind::Confirmed || each.gate.kind == GateKind::Proved;
             if (each.passes() ? !each.override : m_rollout.awaits(each) && !isQuestion) {
                 GuideRow row = rowFor(each);
+                if (asked && asked->gate.id == each.gate.id && each.result.isDoubtful) // the question has them
+                    row.details.clear();
                 (each.passes() && row.mark != GuideMark::Waiting ? met : unmet).rows.push_back(std::move(row));
             }
         }
