@@ -20334,10 +20334,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollcall konnte das nicht auslesen, daher verwenden die Schritte das einzige PostgreSQL auf diesem Host.</translation>
     </message>
     <message>
-        <source>the cluster has no open problems beyond those that other checks report</source>
-        <translation>der Cluster hat keine offenen Probleme außer denen, die andere Prüfungen melden</translation>
-    </message>
-    <message>
         <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
         <translation>{file} enthält kaum Erfolge und damit womöglich nur Fehler; beurteilt wurden nur die Serverfehler</translation>
     </message>
@@ -20650,6 +20646,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>Eine private Datei ersetzt den Schlüsselbund. Sie muss Ihnen gehören, und niemand sonst darf sie lesen (chmod 600).</translation>
+    </message>
+    <message>
+        <source>there are open problems, which other checks describe</source>
+        <translation>es gibt offene Probleme, die andere Prüfungen beschreiben</translation>
     </message>
 </context>
 <context>
@@ -25153,6 +25153,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>%1 or earlier</source>
         <translation>%1 oder früher</translation>
     </message>
+    <message>
+        <source>Stopped answering %1</source>
+        <translation>Keine Antwort mehr: %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MembershipCard</name>
@@ -25197,10 +25201,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>fraglich</translation>
     </message>
     <message>
-        <source>lost</source>
-        <translation>Kontakt verloren</translation>
-    </message>
-    <message>
         <source>%1 to %2: %3</source>
         <translation>%1 bis %2: %3</translation>
     </message>
@@ -25231,6 +25231,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Earlier changes: %1</source>
         <translation>Frühere Änderungen: %1</translation>
+    </message>
+    <message>
+        <source>lost, or not answering</source>
+        <translation>Kontakt verloren oder ohne Antwort</translation>
     </message>
 </context>
 <context>

@@ -20334,10 +20334,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Rollcall no pudo leerlo, así que los pasos usan el único PostgreSQL de este host.</translation>
     </message>
     <message>
-        <source>the cluster has no open problems beyond those that other checks report</source>
-        <translation>el clúster no tiene más problemas abiertos que los que indican otras comprobaciones</translation>
-    </message>
-    <message>
         <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
         <translation>{file} apenas contiene éxitos, así que quizá solo registre errores; solo se evaluaron sus errores de servidor</translation>
     </message>
@@ -20650,6 +20646,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>Un archivo privado sustituye al llavero. Debe ser suyo, y nadie más debe poder leerlo (chmod 600).</translation>
+    </message>
+    <message>
+        <source>there are open problems, which other checks describe</source>
+        <translation>hay problemas abiertos, que describen otras comprobaciones</translation>
     </message>
 </context>
 <context>
@@ -25153,6 +25153,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>%1 or earlier</source>
         <translation>%1 o antes</translation>
     </message>
+    <message>
+        <source>Stopped answering %1</source>
+        <translation>Dejó de responder: %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MembershipCard</name>
@@ -25197,10 +25201,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>en duda</translation>
     </message>
     <message>
-        <source>lost</source>
-        <translation>perdido</translation>
-    </message>
-    <message>
         <source>%1 to %2: %3</source>
         <translation>De %1 a %2: %3</translation>
     </message>
@@ -25231,6 +25231,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Earlier changes: %1</source>
         <translation>Cambios anteriores: %1</translation>
+    </message>
+    <message>
+        <source>lost, or not answering</source>
+        <translation>perdido o sin respuesta</translation>
     </message>
 </context>
 <context>

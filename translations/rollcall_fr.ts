@@ -2054,7 +2054,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
-        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau ; sans trousseau, un fichier privé vous est proposé.</translation>
+        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau&#xa0;; sans trousseau, un fichier privé vous est proposé.</translation>
     </message>
 </context>
 <context>
@@ -5496,7 +5496,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
-        <translation>Il va dans votre trousseau ; sans trousseau, un fichier privé vous est proposé. Il n’est envoyé qu’à : %1</translation>
+        <translation>Il va dans votre trousseau&#xa0;; sans trousseau, un fichier privé vous est proposé. Il n’est envoyé qu’à&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -20334,10 +20334,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rollcall n’a pas pu le lire&#xa0;; les étapes utilisent donc le seul PostgreSQL de cet hôte.</translation>
     </message>
     <message>
-        <source>the cluster has no open problems beyond those that other checks report</source>
-        <translation>le cluster n’a aucun problème en cours hormis ceux que signalent d’autres vérifications</translation>
-    </message>
-    <message>
         <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
         <translation>{file} ne contient presque aucun succès, donc peut-être que les erreurs&#xa0;; seules ses erreurs serveur ont été évaluées</translation>
     </message>
@@ -20650,6 +20646,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>Un fichier privé remplace le trousseau. Il doit vous appartenir, et personne d’autre ne doit pouvoir le lire (chmod 600).</translation>
+    </message>
+    <message>
+        <source>there are open problems, which other checks describe</source>
+        <translation>il y a des problèmes en cours, décrits par d’autres contrôles</translation>
     </message>
 </context>
 <context>
@@ -21025,7 +21025,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Further lines, which Copy includes: %1</source>
-        <translation>Autres lignes, incluses par « Copier » : %1</translation>
+        <translation>Autres lignes, incluses par «&#xa0;Copier&#xa0;»&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -25153,6 +25153,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>%1 or earlier</source>
         <translation>%1 ou plus tôt</translation>
     </message>
+    <message>
+        <source>Stopped answering %1</source>
+        <translation>Sans réponse : %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MembershipCard</name>
@@ -25197,10 +25201,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>incertain</translation>
     </message>
     <message>
-        <source>lost</source>
-        <translation>perdu</translation>
-    </message>
-    <message>
         <source>%1 to %2: %3</source>
         <translation>De %1 à %2&#xa0;: %3</translation>
     </message>
@@ -25231,6 +25231,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Earlier changes: %1</source>
         <translation>Changements antérieurs&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>lost, or not answering</source>
+        <translation>perdu ou sans réponse</translation>
     </message>
 </context>
 <context>

@@ -20107,10 +20107,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>読み取れなかったため、このホスト上の唯一のPostgreSQLを対象にします。</translation>
     </message>
     <message>
-        <source>the cluster has no open problems beyond those that other checks report</source>
-        <translation>他のチェックが報告したもの以外に、クラスターに未解決の問題はありません</translation>
-    </message>
-    <message>
         <source>{file} has next to no successes, so it may hold only errors; only its server errors were judged</source>
         <translation>{file} には成功がほとんどなく、エラーのみを記録している可能性があります。サーバーエラーのみを判定しました</translation>
     </message>
@@ -20417,6 +20413,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>キーチェーンの代わりに非公開ファイルを使用しています。所有者を自分にし、他のユーザーが読めないようにします（chmod 600）。</translation>
+    </message>
+    <message>
+        <source>there are open problems, which other checks describe</source>
+        <translation>未解決の問題があります（内容は他のチェックを参照）</translation>
     </message>
 </context>
 <context>
@@ -24907,6 +24907,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>%1 or earlier</source>
         <translation>%1 以前</translation>
     </message>
+    <message>
+        <source>Stopped answering %1</source>
+        <translation>応答停止: %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MembershipCard</name>
@@ -24951,10 +24955,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>不確か</translation>
     </message>
     <message>
-        <source>lost</source>
-        <translation>消失</translation>
-    </message>
-    <message>
         <source>%1 to %2: %3</source>
         <translation>%1～%2: %3</translation>
     </message>
@@ -24985,6 +24985,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Earlier changes: %1</source>
         <translation>それ以前の変化: %1</translation>
+    </message>
+    <message>
+        <source>lost, or not answering</source>
+        <translation>消失または応答なし</translation>
     </message>
 </context>
 <context>

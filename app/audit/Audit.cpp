@@ -77,15 +77,11 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
     }
     if (matters != 0)
         return checks;
-    // Judged again, so that it leaves out what the checks after it have reported.
+    // Worded again, so that it does not repeat the checks after it. Scripts rely on its result and codes.
     input.setTold(checks);
-    Verdict rest = std::ranges::find(nodeChecks(), OpenProblems, [](const AuditRow &row) {
-                       return QLatin1StringView(row.id);
-                   })->judge(input);
-    Check &open = *std::ranges::find(checks, OpenProblems, &Check::id);
-    open.result = rest.result;
-    open.message = std::move(rest.message);
-    open.evidence = std::move(rest.evidence);
+    const auto row =
+        std::ranges::find(nodeChecks(), OpenProblems, [](const AuditRow &each) { return QLatin1StringView(each.id); });
+    std::ranges::find(checks, OpenProblems, &Check::id)->message = row->judge(input).message;
     std::ranges::move(valueChecks(input), std::back_inserter(checks));
     return checks;
 }

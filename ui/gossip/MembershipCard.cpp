@@ -149,7 +149,8 @@ BarStrip MembershipCard::stripOf(const QString &name, const QStringList &nodes, 
             }
         }
     }
-    const QStringList marks{tr("not known"), tr("member"), {}, tr("away for planned work"), tr("in doubt"), tr("lost")};
+    const QStringList marks{
+        tr("not known"), tr("member"), {}, tr("away for planned work"), tr("in doubt"), tr("lost, or not answering")};
     for (int i = 0; i < MembershipBars; ++i) {
         BarStrip::Bar &bar = strip.bars[std::size_t(i)];
         bar.isPartial =

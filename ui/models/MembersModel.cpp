@@ -97,8 +97,9 @@ QString MembersModel::lastChange(const QString &node, const std::vector<Membersh
     case MemberStanding::Kind::Planned:
         return tr("Left %1").arg(time);
     case MemberStanding::Kind::Lost:
-    case MemberStanding::Kind::Down:
         return tr("Lost %1").arg(time);
+    case MemberStanding::Kind::Down: // its peers may still see it
+        return tr("Stopped answering %1").arg(time);
     case MemberStanding::Kind::Unknown:
     case MemberStanding::Kind::Disputed:
     case MemberStanding::Kind::Suspected:
@@ -119,16 +120,17 @@ QString MembersModel::timeText(const MembershipChange &change, const QDate &toda
 
 QString MembersModel::toMarkdown() const
 {
-    QString text;
-    for (const QString &line : toText().split(u'\n', Qt::SkipEmptyParts)) {
-        QStringList cells = line.split(u'\t');
-        std::ranges::transform(cells, cells.begin(), [](const QString &cell) { return escapedMarkdown(cell); });
-        const bool isHead = text.isEmpty();
-        text += u"| " % cells.join(u" | ") % u" |\n";
-        if (isHead)
-            text += u"|---"_s.repeated(columnCount()) % u"|\n";
+    QStringList head;
+    for (int column = 0; column < columnCount(); ++column)
+        head << headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+    std::vector<ReportWriter::Row> rows(static_cast<std::size_t>(rowCount()));
+    for (int i = 0; i < rowCount(); ++i) {
+        for (const QString &cell : row(i).cells)
+            rows[std::size_t(i)].push_back({cell});
     }
-    return text;
+    MarkdownWriter writer;
+    writer.table(head, rows);
+    return writer.finished();
 }
 
 } // namespace rollcall

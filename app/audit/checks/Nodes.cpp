@@ -363,28 +363,23 @@ Verdict NodeChecks::findings(const AuditInput &input)
     Grade result = Grade::Pass;
     QStringList codes;
     QStringList clauses;
-    bool areOthersTold = false;
     for (const Finding &finding : state.findings) {
         if (finding.isPlanned || finding.severity == Severity::Info || input.isSetAside(finding))
             continue;
-        if (input.isTold(finding)) {
-            areOthersTold = true;
-            continue;
-        }
         result = std::max(result, finding.severity == Severity::Critical  ? Grade::Fail
                                   : finding.severity == Severity::Warning ? Grade::Warn
                                                                           : Grade::Unknown);
         if (codes.contains(codeName(finding.code)))
             continue;
         codes.append(codeName(finding.code));
-        clauses.append(clausesWithCause(FindingText(input.phrases(), finding, finding.targets)).value(0));
+        if (!input.isTold(finding))
+            clauses.append(clausesWithCause(FindingText(input.phrases(), finding, finding.targets)).value(0));
     }
     if (result == Grade::Pass && (state.isFirstSweep || state.isOffline || state.targets.empty()))
         return input.unknown(Needs::Answer, {QT_TR_NOOP("not every target has been checked yet")});
     const QJsonObject evidence{{u"codes"_s, QJsonArray::fromStringList(codes)}};
-    if (result == Grade::Pass && areOthersTold)
-        return input.say(result, {QT_TR_NOOP("the cluster has no open problems beyond those that other checks report")},
-                         {}, evidence);
+    if (result != Grade::Pass && clauses.isEmpty())
+        return input.say(result, {QT_TR_NOOP("there are open problems, which other checks describe")}, {}, evidence);
     if (result == Grade::Pass && !input.setAside().empty())
         return input.say(result, {QT_TR_NOOP("not counting {nodes}, the cluster has no open problems")},
                          {{"nodes", input.phrases().names(input.setAside())}}, evidence);

@@ -65,7 +65,7 @@ const Fixture fixtures[] = {
     {"nodes.speed", Warn, [](AuditScenario &s) { s.bench.file.rules->slow = Milliseconds(1); }, oneUnasked},
     {"nodes.capacity", Fail, [](AuditScenario &s) { s.hostSays(1, "LoadAverage=0.80", "LoadAverage=9.50"); },
      withoutHosts},
-    {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").components[0].ok = false; },
+    {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").healthy = false; },
      [](AuditScenario &s) { s.isFirstSweep = true; }},
 
     {"cluster.enabled", Fail, [](AuditScenario &s) { s.set(2, "ClusterSettings.Enable", u"false"_s); }, withoutConfig},
@@ -226,13 +226,16 @@ TEST(Audit, WarnsOfAVersionThatIsOlderThanAllDatesOfSupport)
     EXPECT_EQ(check.message.toStdString(), "The version of app2 is no longer supported.");
 }
 
-TEST(Audit, AFindingFailsOnlyTheCheckThatIsAboutIt)
+TEST(Audit, AFindingIsDescribedOnlyByTheCheckThatIsAboutIt)
 {
     AuditScenario scenario;
     for (const int node : {1, 2, 3})
         scenario.fact<MembershipFact>(node, "cluster.status").members[1].configHash = u"h1"_s;
     EXPECT_EQ(scenario.check(u"same.configuration"_s).result, Fail);
-    EXPECT_EQ(scenario.check(u"nodes.findings"_s).result, Check::Result::Pass);
+    const Check open = scenario.check(u"nodes.findings"_s);
+    EXPECT_EQ(open.result, Fail);
+    EXPECT_EQ(open.evidence[u"codes"].toArray(), QJsonArray{u"config.mismatch"_s});
+    EXPECT_EQ(open.message.toStdString(), "There are open problems, which other checks describe.");
 
     scenario.fact<HealthFact>(3, "ping").components[0].ok = false;
     const Check others = scenario.check(u"nodes.findings"_s);

@@ -102,6 +102,9 @@ TEST_F(MembersModelTest, ANodeThatIsDownIsNoMemberThoughNoFindingMissesIt)
     add(10, cluster(3).breakDown(1));
     add(20, cluster(3));
     EXPECT_EQ(changes(), "app2 rejoined 20+0 | app2 stopped answering 10+10");
+    add(30, cluster(3).breakDown(1));
+    said(cluster(3));
+    EXPECT_TRUE(model.row(1).cells[MembersModel::LastChange].startsWith(u"Stopped answering "_s));
 }
 
 TEST_F(MembersModelTest, TheSuspicionsOnTheWayToALossAreNoChanges)
