@@ -245,8 +245,9 @@ std::vector<HostCommand> proxyInspection(const HostMachine &machine)
         return list.take();
     QString way =
         uR"-(echo "Processes=$(grep -lsx {service} /proc/[0-9]*/comm | wc -l)"; l=$(ss -Hltn "sport = :%1") && )-"
-        uR"-(echo "Listeners=$(printf %s "$l" | grep -c .)"; t() { e=$(timeout 2 bash -c ': <"/dev/tcp/$0/$1"' )-"
-        uR"-("$1" "$2" 2>&1); s=$?; echo "To $1 $2=$s $(echo "$e" | head -n 1)"; }; )-"_s.arg(machine.ports.front());
+        uR"-(echo "Listeners=$(printf %s "$l" | grep -c .)"; )-"
+        uR"-(t() { e=$(timeout 2 bash -c 'printf "tried "; : <"/dev/tcp/$0/$1"' "$1" "$2" 2>&1); s=$?; )-"
+        uR"-(echo "To $1 $2=$s $(echo "$e" | head -n 1)"; }; )-"_s.arg(machine.ports.front());
     for (const auto &[host, port] : machine.upstreams)
         way += shellLine({u"t"_s, host, QString::number(port)}) + u" & "_s;
     list.add(InspectionPrefix + WayCommand, u"whether the proxy runs, listens, and can connect to the nodes"_s,
@@ -437,7 +438,8 @@ std::vector<HostCommand> formerCommands(const HostMachine &machine)
 
 QString hostPreamble()
 {
-    return u"export LC_ALL=C PATH=\"$PATH:/usr/sbin:/sbin\""_s;
+    // At the first level below sshd, each bash reads ~/.bashrc again, which may outlast the time limit of a probe.
+    return u"export LC_ALL=C SHLVL=2 PATH=\"$PATH:/usr/sbin:/sbin\""_s;
 }
 
 QString nginxSecretFilter()

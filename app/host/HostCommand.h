@@ -84,7 +84,7 @@ HostCommand databaseCommand(const HostMachine &machine, const QString &database,
 /// As an earlier release had them. Each runs in place of its namesake for as long as only it is agreed.
 std::vector<HostCommand> formerCommands(const HostMachine &machine);
 
-/// What a shell does first, so that tools are found and speak English.
+/// What a shell does first, so that tools are found, start at once and speak English.
 QString hostPreamble();
 
 } // namespace rollcall

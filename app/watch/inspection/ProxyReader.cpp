@@ -221,11 +221,11 @@ QJsonObject readWay(const ClusterState &state, const QByteArray &output, const Q
         const qsizetype at = lines.indexOf(start);
         return at < 0 ? QByteArray() : lines.mid(at + start.size(), 300).split('\n').front();
     };
-    // A name that is unknown there, or a missing tool, says nothing of the way.
+    // A name that is unknown there, a missing tool, or a machine too busy to try, says nothing of the way.
     const auto failureIn = [](const QByteArray &result) {
-        return result.startsWith("124") || result.endsWith("No route to host") ? u"timeout"_s
-               : result.endsWith("Connection refused")                         ? u"refused"_s
-                                                                               : QString();
+        return result.startsWith("124 tried") || result.endsWith("No route to host") ? u"timeout"_s
+               : result.endsWith("Connection refused")                               ? u"refused"_s
+                                                                                     : QString();
     };
     const QByteArray processes = valueIn(output, u"Processes"_s), listeners = valueIn(output, u"Listeners"_s);
     if (processes.isEmpty())
@@ -241,7 +241,7 @@ QJsonObject readWay(const ClusterState &state, const QByteArray &output, const Q
         const QString key = u"To %1 %2"_s.arg(url.host()).arg(httpPortOf(url));
         const QByteArray result = valueIn(output, key);
         const Reachability &reach = node->facts.reachability;
-        if (result.trimmed() == "0")
+        if (result.startsWith("0 "))
             reached << node->settings.name;
         else if (failureIn(result).isEmpty() || !reach.isLive() || !node->settings.connectTo.isEmpty() ||
                  (reach.beganWhileWatched && state.at - reach.answersSince < 2 * state.file->interval))

@@ -27,7 +27,8 @@ protected:
         m_sshd.write(u"tools/nginx"_s,
                      filledIn("#!/bin/sh\nexec /usr/sbin/nginx -e stderr -p @DIR@ -c @DIR@/proxy.conf \"$@\"\n"));
         QFile::setPermissions(m_sshd.path(u"tools/nginx"_s), QFile::ReadOwner | QFile::ExeOwner);
-        m_sshd.write(u"sshd.conf"_s, m_sshd.read(u"sshd.conf"_s) + filledIn("SetEnv PATH=@DIR@/tools:/usr/bin:/bin\n"));
+        m_sshd.write(u"sshd.conf"_s,
+                     m_sshd.read(u"sshd.conf"_s) + filledIn("SetEnv PATH=@DIR@/tools:/usr/bin:/bin HOME=@DIR@\n"));
         m_sshd.stop();
         m_sshd.start();
         m_sshd.wrapper(filledIn("echo used >>@DIR@/logins"));
@@ -195,6 +196,15 @@ TEST_F(ProxyInspection, AProxyThatRunsIsNotCalledDown)
     expectProblem("nginx runs, but does not listen on its port", "correct its listen line");
     m_file.remove(u"ssh");
     expectProblem("The public address does not answer: connection refused", "whether it runs");
+}
+
+TEST_F(ProxyInspection, ASlowStartUpFileIsNotTakenForAFirewall)
+{
+    m_sshd.write(u".bashrc"_s, "[ \"$LC_ALL\" != C ] || sleep 5\n"); // the login itself stays quick
+    nginx();
+    m_file.insert(u"publicUrl", u"http://127.0.0.9:%1"_s.arg(m_port));
+    check();
+    EXPECT_THAT(m_said, HasSubstr("can connect to node1, node2 and node3"));
 }
 
 TEST_F(ProxyInspection, NamesTheFaultsOfHaProxy)

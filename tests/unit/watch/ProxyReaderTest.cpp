@@ -85,16 +85,19 @@ TEST_F(ProxyReading, ANodeIsBlockedOnlyIfTwoLooksSaySo)
 {
     const QUrl url = state()->targets.front()->settings.url;
     const QByteArray start = u"Processes=2\nTo %1 %2="_s.arg(url.host()).arg(url.port()).toUtf8();
-    const QByteArray dropped = start + "124 \n";
-    EXPECT_TRUE(readWay(*state(), dropped, start + "0 \n").value(u"unsure").toBool());
+    const QByteArray dropped = start + "124 tried \n";
+    EXPECT_TRUE(readWay(*state(), dropped, start + "0 tried \n").value(u"unsure").toBool());
     EXPECT_EQ(readWay(*state(), dropped, dropped).value(u"blocked").toObject().size(), 1);
-    const QByteArray unknown = start + "1 bash: line 1: app1: Name or service not known\n";
-    EXPECT_EQ(readWay(*state(), unknown, unknown).value(u"blocked").toObject().size(), 0);
+    for (const char *result : {"1 tried bash: line 1: app1: Name or service not known\n", "124 \n"}) {
+        const QJsonObject way = readWay(*state(), start + result, start + result);
+        EXPECT_EQ(way.value(u"blocked").toObject().size(), 0) << result;
+        EXPECT_EQ(way.value(u"reached").toArray().size(), 0) << result;
+    }
 }
 
 TEST_F(ProxyReading, ABlockedWayToANodeThatAnswersIsNamed)
 {
-    const QByteArray dropped = "Processes=2\nTo 10.0.0.2 8065=124 \n";
+    const QByteArray dropped = "Processes=2\nTo 10.0.0.2 8065=124 tried \n";
     faults({});
     seen.insert(u"way", readWay(*state(), dropped, dropped));
     bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, seen}});
