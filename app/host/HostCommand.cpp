@@ -247,6 +247,7 @@ std::vector<HostCommand> proxyInspection(const HostMachine &machine)
         uR"-(echo "Processes=$(grep -lsx {service} /proc/[0-9]*/comm | wc -l)"; l=$(ss -Hltn "sport = :%1") && )-"
         uR"-(echo "Listeners=$(printf %s "$l" | grep -c .)"; )-"
         uR"-(t() { e=$(timeout 2 bash -c 'printf "tried "; : <"/dev/tcp/$0/$1"' "$1" "$2" 2>&1); s=$?; )-"
+        uR"-([ $s != 124 ] || timeout 1 getent ahosts "$1" >/dev/null 2>&1 || e=; )-" // it waited for the name
         uR"-(echo "To $1 $2=$s $(echo "$e" | head -n 1)"; }; )-"_s.arg(machine.ports.front());
     for (const auto &[host, port] : machine.upstreams)
         way += shellLine({u"t"_s, host, QString::number(port)}) + u" & "_s;

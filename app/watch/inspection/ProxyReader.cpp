@@ -221,7 +221,7 @@ QJsonObject readWay(const ClusterState &state, const QByteArray &output, const Q
         const qsizetype at = lines.indexOf(start);
         return at < 0 ? QByteArray() : lines.mid(at + start.size(), 300).split('\n').front();
     };
-    // A name that is unknown there, a missing tool, or a machine too busy to try, says nothing of the way.
+    // An unknown or slow name, a missing tool, or a machine too busy to try, says nothing of the way.
     const auto failureIn = [](const QByteArray &result) {
         return result.startsWith("124 tried") || result.endsWith("No route to host") ? u"timeout"_s
                : result.endsWith("Connection refused")                               ? u"refused"_s

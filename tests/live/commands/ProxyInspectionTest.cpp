@@ -207,6 +207,22 @@ TEST_F(ProxyInspection, ASlowStartUpFileIsNotTakenForAFirewall)
     EXPECT_THAT(m_said, HasSubstr("can connect to node1, node2 and node3"));
 }
 
+TEST_F(ProxyInspection, AWaitForANameIsNotTakenForAFirewall)
+{
+    const auto hang = [this](const QString &tool, const QByteArray &output) {
+        m_sshd.write(tool, "#!/bin/sh\nprintf '" + output + "'; exec sleep 30\n");
+        QFile::setPermissions(m_sshd.path(tool), QFile::ReadOwner | QFile::ExeOwner);
+    };
+    haproxy("@3@", "@3@ disabled");
+    hang(u"tools/bash"_s, "tried ");
+    check();
+    EXPECT_THAT(m_said, HasSubstr("The proxy cannot connect to"));
+    hang(u"tools/getent"_s, {});
+    check();
+    EXPECT_THAT(m_said, HasSubstr("node3 (MAINT)"));
+    EXPECT_THAT(m_said, Not(HasSubstr("The proxy cannot connect to")));
+}
+
 TEST_F(ProxyInspection, NamesTheFaultsOfHaProxy)
 {
     haproxy("@3@", wrongPort());
