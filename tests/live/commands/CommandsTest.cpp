@@ -228,7 +228,8 @@ TEST(Watch, SaysEverythingFirstThenEachChangeWithinAnInterval)
     watch.measure({&demo});
     ASSERT_TRUE(waitUntil([&] { return last()["state"_L1] == u"critical"_s; }));
     EXPECT_LE(watch.waited(), 6s);
-    EXPECT_THAT(last()["verdict"_L1].toString().toStdString(), testing::HasSubstr("node3 runs 10.12.1"));
+    // node2's version counts only while its last answer is recent, and without it node1 is named first.
+    EXPECT_THAT(last()["verdict"_L1].toString().toStdString(), testing::ContainsRegex("node3 (runs )?10\\.12\\.1"));
 
     EXPECT_LT(endWith(watch, SIGTERM), 1s);
     EXPECT_EQ(watch.status(), 2); // the last state's

@@ -4,6 +4,8 @@
 #include "PingCluster.h"
 #include "Program.h"
 
+#include "support/VirtualCommand.h"
+
 #include <gmock/gmock.h>
 
 namespace rollcall::test {
@@ -42,7 +44,7 @@ TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
 
 TEST(GuideCommand, SaysNotNowDuringACriticalProblemButDoesNotRefuse)
 {
-    Program program(u"guide --demo --fault ldap-down upgrade --to 11.7.13"_s.split(u' '));
+    VirtualCommand program(u"guide --demo --fault ldap-down upgrade --to 11.7.13"_s.split(u' '));
     EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
     EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*LDAP"));
 }
