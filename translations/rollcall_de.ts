@@ -2886,8 +2886,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Datenbank und Datenträger</translation>
     </message>
     <message>
-        <source>Services</source>
-        <translation>Dienste</translation>
+        <source>Other Parts</source>
+        <translation>Weitere Komponenten</translation>
     </message>
     <message>
         <source>S3 is down</source>
@@ -4419,10 +4419,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Hier warten Goroutinen von %1.</translation>
     </message>
     <message numerus="yes">
-        <source>%n more service(s)</source>
+        <source>%n more part(s)</source>
         <translation>
-            <numerusform>%n weiterer Dienst</numerusform>
-            <numerusform>%n weitere Dienste</numerusform>
+            <numerusform>%n weitere Komponente</numerusform>
+            <numerusform>%n weitere Komponenten</numerusform>
         </translation>
     </message>
 </context>
@@ -20650,6 +20650,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>there are open problems, which other checks describe</source>
         <translation>es gibt offene Probleme, die andere Prüfungen beschreiben</translation>
+    </message>
+    <message>
+        <source>Users may be affected: {failed} of the last {count} requests failed.</source>
+        <translation>Benutzer können betroffen sein: {failed} der letzten {count} Anfragen schlugen fehl.</translation>
     </message>
 </context>
 <context>

@@ -141,10 +141,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more service(s)</source>
+        <source>%n more part(s)</source>
         <translation>
-            <numerusform>%n more service</numerusform>
-            <numerusform>%n more services</numerusform>
+            <numerusform>%n more part</numerusform>
+            <numerusform>%n more parts</numerusform>
         </translation>
     </message>
 </context>

@@ -2886,8 +2886,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Base de datos y discos</translation>
     </message>
     <message>
-        <source>Services</source>
-        <translation>Servicios</translation>
+        <source>Other Parts</source>
+        <translation>Otros componentes</translation>
     </message>
     <message>
         <source>S3 is down</source>
@@ -4419,10 +4419,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Hay goroutines de %1 esperando aquí.</translation>
     </message>
     <message numerus="yes">
-        <source>%n more service(s)</source>
+        <source>%n more part(s)</source>
         <translation>
-            <numerusform>%n servicio más</numerusform>
-            <numerusform>%n servicios más</numerusform>
+            <numerusform>%n componente más</numerusform>
+            <numerusform>%n componentes más</numerusform>
         </translation>
     </message>
 </context>
@@ -20650,6 +20650,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>there are open problems, which other checks describe</source>
         <translation>hay problemas abiertos, que describen otras comprobaciones</translation>
+    </message>
+    <message>
+        <source>Users may be affected: {failed} of the last {count} requests failed.</source>
+        <translation>Puede haber usuarios afectados: fallaron {failed} de las últimas {count} solicitudes.</translation>
     </message>
 </context>
 <context>

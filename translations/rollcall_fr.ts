@@ -2886,8 +2886,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Base de données et disques</translation>
     </message>
     <message>
-        <source>Services</source>
-        <translation>Services</translation>
+        <source>Other Parts</source>
+        <translation>Autres composants</translation>
     </message>
     <message>
         <source>S3 is down</source>
@@ -4419,10 +4419,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Des goroutines de %1 attendent ici.</translation>
     </message>
     <message numerus="yes">
-        <source>%n more service(s)</source>
+        <source>%n more part(s)</source>
         <translation>
-            <numerusform>%n autre service</numerusform>
-            <numerusform>%n autres services</numerusform>
+            <numerusform>%n autre composant</numerusform>
+            <numerusform>%n autres composants</numerusform>
         </translation>
     </message>
 </context>
@@ -20651,6 +20651,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>there are open problems, which other checks describe</source>
         <translation>il y a des problèmes en cours, décrits par d’autres contrôles</translation>
     </message>
+    <message>
+        <source>Users may be affected: {failed} of the last {count} requests failed.</source>
+        <translation>Des utilisateurs peuvent être touchés : {failed} des {count} dernières requêtes ont échoué.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -25155,7 +25159,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Stopped answering %1</source>
-        <translation>Sans réponse : %1</translation>
+        <translation>Sans réponse&#xa0;: %1</translation>
     </message>
 </context>
 <context>

@@ -2882,8 +2882,8 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>データベースとディスク</translation>
     </message>
     <message>
-        <source>Services</source>
-        <translation>サービス</translation>
+        <source>Other Parts</source>
+        <translation>その他のコンポーネント</translation>
     </message>
     <message>
         <source>S3 is down</source>
@@ -4402,9 +4402,9 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>%1のgoroutineがここで待機しています。</translation>
     </message>
     <message numerus="yes">
-        <source>%n more service(s)</source>
+        <source>%n more part(s)</source>
         <translation>
-            <numerusform>他%n件のサービス</numerusform>
+            <numerusform>他%n件のコンポーネント</numerusform>
         </translation>
     </message>
 </context>
@@ -20417,6 +20417,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>there are open problems, which other checks describe</source>
         <translation>未解決の問題があります（内容は他のチェックを参照）</translation>
+    </message>
+    <message>
+        <source>Users may be affected: {failed} of the last {count} requests failed.</source>
+        <translation>ユーザーに影響が出ている可能性があります。直近 {count} 件のリクエストのうち {failed} 件が失敗しました。</translation>
     </message>
 </context>
 <context>

@@ -18,7 +18,7 @@ struct Group
 constexpr std::array Groups{
     Group{QT_TRANSLATE_NOOP("Faults", "Node"), "^node-"},
     Group{QT_TRANSLATE_NOOP("Faults", "Database and Disks"), "database|file(?!-not-shared)"},
-    Group{QT_TRANSLATE_NOOP("Faults", "Services"),
+    Group{QT_TRANSLATE_NOOP("Faults", "Other Parts"),
           "^(s3|storage|search|sso|mail|push)-|redis|gitaly|registry|clair|ldap|component|capp"},
     Group{QT_TRANSLATE_NOOP("Faults", "Gossip and Delivery"), "gossip|delivery|not-shared|addresses"},
     Group{QT_TRANSLATE_NOOP("Faults", "Proxy and Ports"), "proxy|websocket|port-"},

@@ -385,13 +385,17 @@ private:
                 share());
         if (const std::optional<UserImpact> doubt = doubtOfActivities())
             return *doubt;
+        const bool isOneErring = isCounted && m_requests.failed > 0 && find(Code::ErrorsAbovePeers);
         if (m_mayLoseRequests || (m_away > 0 && !isProxyServing()) ||
             std::ranges::any_of(
                 m_findings, [this](const Finding &each) { return escapesCounters(each) && !isOfNodeThatIsAway(each); }))
-            return say(
-                ImpactLevel::Unknown,
-                QT_TRANSLATE_NOOP("Wording", "No rise in failed requests was seen, but users may still be affected."),
-                share());
+            return say(ImpactLevel::Unknown,
+                       isOneErring
+                           ? QT_TRANSLATE_NOOP("Wording",
+                                               "Users may be affected: {failed} of the last {count} requests failed.")
+                           : QT_TRANSLATE_NOOP("Wording",
+                                               "No rise in failed requests was seen, but users may still be affected."),
+                       share());
         return say(
             ImpactLevel::None,
             isCounted

@@ -81,7 +81,7 @@ std::vector<PartGroup> PartGroup::folded(std::vector<PartGroup> groups, std::siz
         rest.parts.insert(rest.parts.begin(), least->parts.begin(), least->parts.end());
         groups.erase(std::next(least).base());
     }
-    rest.label = tr("%n more service(s)", nullptr, int(rest.parts.size()));
+    rest.label = tr("%n more part(s)", nullptr, int(rest.parts.size()));
     groups.push_back(std::move(rest));
     return groups;
 }

@@ -68,6 +68,16 @@ TEST_P(OneProblem, AnotherVersionDoesNotEndADifferenceOfSettings)
     EXPECT_FALSE(watched.runUntil(1min, std::not_fn(isTold)));
 }
 
+TEST(OneProblemOfAll, TheImpactDoesNotDenyTheErrorsOfOneNode)
+{
+    WatchedDemo watched(3, false);
+    ASSERT_TRUE(watched.demo.inject(u"version-mismatch"_s, nodeName(2)).ok());
+    ASSERT_TRUE(watched.runUntil(2min, [&] {
+        return std::ranges::count(watched.state().findings, Code::ErrorsAbovePeers, &Finding::code) > 0;
+    }));
+    EXPECT_THAT(userImpactOf(watched.state()).text.toStdString(), testing::EndsWith("requests failed."));
+}
+
 TEST(OneProblemOfAll, ARejectedTokenIsToBeReplaced)
 {
     WatchedDemo watched(3, false);
