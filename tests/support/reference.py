@@ -1,0 +1,115 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares the manual's reference with the program's own lists, in both directions."""
+import json
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+RELEASES = sorted(ROOT.glob('tests/data/released/*/printed'))
+UNRELEASED = re.search(r'project\(rollcall VERSION (\d+\.\d+)', (ROOT / 'CMakeLists.txt').read_text())[1]
+OPTION = re.compile(r'^  (--?[a-z][a-z-]*)', re.M)
+
+
+def page(name):
+    return (ROOT / 'resources/help' / name).read_text()
+
+
+def section(text, title):
+    """Up to the next heading of any level."""
+    return text.partition(f'# {title}\n')[2].partition('\n#')[0]
+
+
+def in_sources(pattern, glob):
+    return {name for path in ROOT.glob(glob) for name in re.findall(pattern, path.read_text())}
+
+
+def data(glob):
+    return [json.loads(path.read_text()) for path in ROOT.glob(f'resources/{glob}')]
+
+
+def spans(text):
+    return set(re.findall('`([^`]+)`', re.sub('```.*?```', '', text, flags=re.S)))
+
+
+def column(text, index=0):
+    return spans(' '.join(row.split('|')[index + 1] for row in re.findall(r'^\|.*', text, re.M)))
+
+
+def compare(where, listed, own):
+    if not own:
+        yield f'{where}: the program\'s list was not found'
+    yield from (f'{where}: does not describe {name}' for name in sorted(own - listed))
+    yield from (f'{where}: the program has no {name}' for name in sorted(listed - own))
+
+
+def first_release(has):
+    return next((folder.parent.name[:-2] for folder in RELEASES if has(folder)), UNRELEASED)
+
+
+def option_faults(usages):
+    text = page('commands.md')
+    common, demo = (dict(re.findall(r'^\| `([\w-]+)[^|]* \| ([\d.]+) \|', section(text, title), re.M))
+                    for title in ('Every command', 'The built-in cluster'))
+    with_demo = spans(section(text, 'The built-in cluster').partition('|')[0])
+    for command, usage in usages.items():
+        if command and f'### {command}\n' not in text:
+            yield f'commands.md: has no section on {command}'
+        own = dict(re.findall(r'^\| `([\w-]+)[^|]* \| ([\d.]+) \|', section(text, command), re.M)) if command else {}
+        listed = {*common, *own, *(demo if command in with_demo else ())}
+        yield from compare(f'commands.md, {command}', listed, set(OPTION.findall(usage.partition('Options:')[2])))
+        for option, since in (own if command else common).items():
+            name = f'help/{command or "rollcall"}.txt'
+            first = first_release(lambda old: (old / name).exists() and option in OPTION.findall((old / name).read_text()))
+            if since != first:
+                yield f'commands.md, {command}: {option} came with {first}'
+    procedures = re.findall(r'^  ([a-z-]+) ', usages['guide'].partition('Procedures:')[2].partition('\n\n')[0], re.M)
+    yield from compare('commands.md, procedures', spans(section(text, 'guide').partition('|')[0]), set(procedures))
+
+
+def key_faults(schema):
+    text = page('cluster-file-reference.md')
+    for kind, definition in schema.items():
+        for form in [definition, *definition.get('anyOf', [])]:
+            for key in form.get('properties', {}).keys() - spans(text) if kind != 'secretReference' else []:
+                yield f'cluster-file-reference.md: does not describe {kind}.{key}'
+    for title, kinds in {'Cluster': ['cluster'], 'Nodes': ['node'], 'Rules': ['rules'], 'Installation': ['install'],
+                         'Database': ['database', 'databaseServer']}.items():
+        for key in column(section(text, title)).difference(*(schema[kind]['properties'] for kind in kinds)):
+            yield f'cluster-file-reference.md, {title}: the program has no {key}'
+
+
+def list_faults(usages, schema):
+    """The codes of findings and their severities are compared in tests/unit/health."""
+    yield from option_faults(usages)
+    yield from key_faults(schema)
+    for code, since in re.findall(r'^\| `(\w+\.\w+)`(?: \(([\d.]+)\))? \|', page('findings.md'), re.M):
+        first = first_release(lambda old: code in (old / 'codes.txt').read_text().split())
+        if (since or '0.1') != first:
+            yield f'findings.md: {code} came with {first}'
+    yield from compare('plan-codes.md', column(page('plan-codes.md')),
+                       in_sources(r'"(plan\.\w+)"', 'app/guide/plan/PlanReason.cpp') |
+                       {'plan.' + rule['id'] for file in data('upgrade/*.json') for rule in file['rules']})
+    yield from compare('audit-checks.md', column(page('audit-checks.md')),
+                       in_sources(r'\.id = "([\w.]+)"', 'app/audit/checks/*.cpp') |
+                       {rule.get('id') or rule['code'] for file in data('checks/*.json') for rule in file['rules']
+                        if 'audit' in rule.get('in', 'audit')})
+    products, profiles = page('products.md'), data('products/*.json')
+    yield from compare('products.md, activities', column(section(products, 'Activities'), 1),
+                       {row['id'] for profile in profiles for row in profile.get('activities', [])})
+    yield from compare('products.md, roles', column(section(products, 'Roles'), 1),
+                       {row['name'] for profile in profiles for row in profile.get('roles', [])})
+    yield from compare('products.md, parts', column(section(products, 'Parts')),
+                       {part['kind'] for part in data('parts/*.json') if 'kind' in part})
+    yield from compare('products.md, cluster files', set(re.findall(r'"product": "([\w-]+)"', products)),
+                       {path.stem for path in ROOT.glob('resources/products/*.json')})
+    yield from compare('metrics.md', column(section(page('metrics.md'), 'Metrics')),
+                       {'rollcall_' + name for name in
+                        in_sources(r'out\.add\w*\(\s*"(\w+)"', 'app/history/prometheus/OpenMetrics.cpp')})
+    variable = r'(?:qEnvironmentVariable\w*|getenv)\("(ROLLCALL_\w+)"'
+    yield from compare('commands.md, variables',
+                       {name for name in column(section(page('commands.md'), 'Environment variables'))
+                        if name.startswith('ROLLCALL_')},
+                       in_sources(variable, 'app/**/*.cpp') | in_sources(variable, 'ui/**/*.cpp'))
+    yield from compare('report.md, facts of a site', spans(re.search('The facts of a site.*', page('report.md'))[0]),
+                       in_sources(r'add\((?:node|\{\}), "(\w+)"', 'app/guide/plan/Site.cpp'))
