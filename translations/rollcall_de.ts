@@ -4558,26 +4558,7 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>ProxyForm</name>
-    <message>
-        <source>Test and Save</source>
-        <translation>Testen und speichern</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>Die Adresse, die Benutzer aufrufen. Gibt es ein Token, wird es auch dorthin gesendet.</translation>
-    </message>
-    <message>
-        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
-        <translation>Tragen Sie die Zertifikatsdatei Ihrer CA in der Zeile Knoten ein.</translation>
-    </message>
-</context>
-<context>
-    <name>Readings</name>
+    <name>ProblemValues</name>
     <message>
         <source>%1 works</source>
         <translation>%1 funktioniert</translation>
@@ -4633,6 +4614,25 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Sees all other nodes</source>
         <translation>Sieht alle anderen Knoten</translation>
+    </message>
+</context>
+<context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Testen und speichern</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>Die Adresse, die Benutzer aufrufen. Gibt es ein Token, wird es auch dorthin gesendet.</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>Tragen Sie die Zertifikatsdatei Ihrer CA in der Zeile Knoten ein.</translation>
     </message>
 </context>
 <context>
@@ -21457,7 +21457,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
 </context>
 <context>
-    <name>rollcall::CanaryTrial</name>
+    <name>rollcall::CanaryConnectionTest</name>
     <message>
         <source>Nothing was posted: the token is missing, or needs your consent</source>
         <translation>Nichts gesendet: Das Token fehlt oder braucht Ihre Zustimmung</translation>

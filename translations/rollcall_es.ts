@@ -4558,26 +4558,7 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>ProxyForm</name>
-    <message>
-        <source>Test and Save</source>
-        <translation>Probar y guardar</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Dirección</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>La dirección que abren los usuarios. Si hay un token, también se envía allí.</translation>
-    </message>
-    <message>
-        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
-        <translation>Añada el certificado de su CA en la fila Nodos.</translation>
-    </message>
-</context>
-<context>
-    <name>Readings</name>
+    <name>ProblemValues</name>
     <message>
         <source>%1 works</source>
         <translation>%1 funciona</translation>
@@ -4633,6 +4614,25 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Sees all other nodes</source>
         <translation>Ve a todos los demás nodos</translation>
+    </message>
+</context>
+<context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Probar y guardar</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Dirección</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>La dirección que abren los usuarios. Si hay un token, también se envía allí.</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>Añada el certificado de su CA en la fila Nodos.</translation>
     </message>
 </context>
 <context>
@@ -21457,7 +21457,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
 </context>
 <context>
-    <name>rollcall::CanaryTrial</name>
+    <name>rollcall::CanaryConnectionTest</name>
     <message>
         <source>Nothing was posted: the token is missing, or needs your consent</source>
         <translation>No se publicó nada: falta el token o necesita su consentimiento</translation>

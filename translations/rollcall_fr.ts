@@ -4558,26 +4558,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
-    <name>ProxyForm</name>
-    <message>
-        <source>Test and Save</source>
-        <translation>Tester et enregistrer</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>L’adresse qu’ouvrent les utilisateurs. S’il y a un jeton, il y est aussi envoyé.</translation>
-    </message>
-    <message>
-        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
-        <translation>Ajoutez le certificat de votre AC à la ligne Nœuds.</translation>
-    </message>
-</context>
-<context>
-    <name>Readings</name>
+    <name>ProblemValues</name>
     <message>
         <source>%1 works</source>
         <translation>%1 fonctionne</translation>
@@ -4633,6 +4614,25 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Sees all other nodes</source>
         <translation>Voit tous les autres nœuds</translation>
+    </message>
+</context>
+<context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Tester et enregistrer</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>L’adresse qu’ouvrent les utilisateurs. S’il y a un jeton, il y est aussi envoyé.</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>Ajoutez le certificat de votre AC à la ligne Nœuds.</translation>
     </message>
 </context>
 <context>
@@ -21457,7 +21457,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
 </context>
 <context>
-    <name>rollcall::CanaryTrial</name>
+    <name>rollcall::CanaryConnectionTest</name>
     <message>
         <source>Nothing was posted: the token is missing, or needs your consent</source>
         <translation>Rien n’a été publié : le jeton manque ou nécessite votre accord</translation>

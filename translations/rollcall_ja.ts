@@ -4540,26 +4540,7 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
-    <name>ProxyForm</name>
-    <message>
-        <source>Test and Save</source>
-        <translation>テストして保存</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>アドレス</translation>
-    </message>
-    <message>
-        <source>The address that users open. If there is a token, it is sent there too.</source>
-        <translation>ユーザーが開くアドレスです。トークンがある場合は、ここにも送信されます。</translation>
-    </message>
-    <message>
-        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
-        <translation>「ノード」の行で CA の証明書ファイルを追加してください。</translation>
-    </message>
-</context>
-<context>
-    <name>Readings</name>
+    <name>ProblemValues</name>
     <message>
         <source>%1 works</source>
         <translation>%1 は正常</translation>
@@ -4615,6 +4596,25 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Sees all other nodes</source>
         <translation>他のすべてのノードが見えます</translation>
+    </message>
+</context>
+<context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>テストして保存</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>アドレス</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>ユーザーが開くアドレスです。トークンがある場合は、ここにも送信されます。</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>「ノード」の行で CA の証明書ファイルを追加してください。</translation>
     </message>
 </context>
 <context>
@@ -21217,7 +21217,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
 </context>
 <context>
-    <name>rollcall::CanaryTrial</name>
+    <name>rollcall::CanaryConnectionTest</name>
     <message>
         <source>Nothing was posted: the token is missing, or needs your consent</source>
         <translation>投稿していません: トークンがないか、同意が必要です</translation>

@@ -25,18 +25,18 @@ bool askForGoAhead(const RunScope &scope, const QString &cluster, Output &output
     QString text;
     // Whoever wrote the cluster file must not steer this terminal.
     const auto add = [&text](const QString &line) { text += Wording::plain(line, 64'000) + u'\n'; };
-    const auto addPart = [&](const RunListing::Part &part) {
+    const auto addSection = [&](const RunListing::Section &section) {
         text += u'\n';
-        add(part.heading);
-        for (const QString &line : part.lines)
+        add(section.heading);
+        for (const QString &line : section.lines)
             add((RunListing::isCommand(line) ? u"    "_s : u"  "_s) + line);
     };
-    std::ranges::for_each(listing.commands, addPart);
-    addPart({listing.lead, {}});
-    std::ranges::for_each(listing.remarks, addPart);
+    std::ranges::for_each(listing.commands, addSection);
+    addSection({listing.lead, {}});
+    std::ranges::for_each(listing.remarks, addSection);
     if (!listing.questions.isEmpty())
-        addPart({u"Only you can answer this:"_s, listing.questions});
-    addPart({promptOf(scope, cluster), {}});
+        addSection({u"Only you can answer this:"_s, listing.questions});
+    addSection({promptOf(scope, cluster), {}});
     return output.write(text);
 }
 

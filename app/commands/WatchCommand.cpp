@@ -172,11 +172,11 @@ Result<void> WatchCommand::keepPage(const QString &path)
 {
     const Watch *watch = &m_engine->watch();
     // A full disk must not stop the alerts. The keeper says so, and tries again.
-    if (Result<void> prepared = PageKeeper::prepare(path); !prepared && watch->file().extras->notify.empty())
+    if (Result<void> prepared = StatusPageWriter::prepare(path); !prepared && watch->file().extras->notify.empty())
         return prepared;
-    m_page = std::make_unique<PageKeeper>(m_clock, path,
-                                          m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
-                                          [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
+    m_page = std::make_unique<StatusPageWriter>(
+        m_clock, path, m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
+        [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
     const auto show = [this, watch] { m_page->take(watch->state(), m_engine->watch().incidents()); };
     connect(watch, &Watch::stateChanged, this, show);
     if (m_history)

@@ -6,7 +6,7 @@
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/MetricsServer.h"
-#include "commands/PageKeeper.h"
+#include "commands/StatusPageWriter.h"
 #include "commands/TrustQuestion.h"
 #include "history/WatchObservers.h"
 #include "platform/SystemClock.h"
@@ -68,7 +68,7 @@ private:
     QString m_trouble;      ///< the recorder's last error message
     std::unique_ptr<MetricsServer> m_metrics;
     std::unique_ptr<ClusterAlerts> m_alerts;
-    std::unique_ptr<PageKeeper> m_page;
+    std::unique_ptr<StatusPageWriter> m_page;
     ChangeLines m_lines;
     bool m_isOutputLost = false;
     TimePoint m_trimsAt;

@@ -13,7 +13,7 @@
 #include "health/catalogue/Regression.h"
 #include "health/catalogue/Sources.h"
 #include "health/parts/PartSubject.h"
-#include "health/rules/WayOfUsers.h"
+#include "health/rules/UserPath.h"
 #include "health/state/Databases.h"
 #include "health/tracking/UserTraffic.h"
 #include <algorithm>

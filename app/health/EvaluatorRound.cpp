@@ -13,7 +13,7 @@
 #include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
 #include "health/rules/RequestPath.h"
-#include "health/rules/WayOfUsers.h"
+#include "health/rules/UserPath.h"
 
 #include <algorithm>
 
@@ -321,7 +321,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     for (const Rule rule : allRules())
         rule(input, findings);
     judgeWorkload(input, findings);
-    judgeWays(input, drained, findings);
+    judgeUserPath(input, drained, findings);
     addActivityFindings(input, activities, findings);
     if (options.isOneRound && plannedWork.isEmpty()) {
         const std::size_t known = findings.proposed.size();

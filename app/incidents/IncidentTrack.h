@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagnosis/ProblemFaults.h"
-#include "incidents/HarmBook.h"
+#include "incidents/HarmLedger.h"
 #include "incidents/Recovery.h"
 
 namespace rollcall {
@@ -47,7 +47,7 @@ public:
     void see(const ClusterState &state, const Problem &problem, const std::vector<TargetFault> &causes);
     /// What seemed to be its cause is an effect. The next see() brings the new faults.
     void dropCause();
-    /// Call once for each snapshot, after see() and HarmBook::settle().
+    /// Call once for each snapshot, after see() and HarmLedger::settle().
     void follow(const ClusterState &state, const Recovery &recovery, const FailureRuns &runs);
     /// Nothing was watched until now, and snapshots until `staleUntil` may be from before.
     void interrupt(qint64 now, qint64 staleUntil);

@@ -74,7 +74,7 @@ private:
     void noteChange(const Incident &before, IncidentTrack &track);
 
     std::list<IncidentTrack> m_tracks;
-    HarmBook m_harms;
+    HarmLedger m_harms;
     UptimeTracker m_uptime;
     std::vector<MaintenanceWindow> m_windows;
     std::vector<IncidentChange> m_changes;

@@ -51,7 +51,7 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnou
 
 } // namespace
 
-void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
+void UptimeTracker::take(const ClusterState &state, const HarmLedger &harms,
                          const std::vector<MaintenanceWindow> &maintenance, bool isSeen, bool isUnbroken)
 {
     const std::vector<UptimeSpan> shifted = std::exchange(m_shifted, {});
@@ -130,7 +130,7 @@ void UptimeTracker::shift(qint64 by, qint64 since)
 }
 
 /// From the last success to the next, nobody knows. An outage that is too short for an incident still counts.
-void UptimeTracker::addFailures(const HarmBook &harms, qint64 now)
+void UptimeTracker::addFailures(const HarmLedger &harms, qint64 now)
 {
     const std::map<qint64, UptimeSpan> before = std::exchange(m_failures, {});
     const auto report = [&](UptimeSpan span, const FailureRun &run, qint64 offset) {

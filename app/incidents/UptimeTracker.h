@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "incidents/HarmBook.h"
+#include "incidents/HarmLedger.h"
 #include "incidents/Maintenance.h"
 
 namespace rollcall {
@@ -13,7 +13,7 @@ class UptimeTracker
 {
 public:
     /// `isSeen`: false leaves the time uncovered, as does a pause before this snapshot, unless it `isUnbroken`.
-    void take(const ClusterState &state, const HarmBook &harms, const std::vector<MaintenanceWindow> &maintenance,
+    void take(const ClusterState &state, const HarmLedger &harms, const std::vector<MaintenanceWindow> &maintenance,
               bool isSeen, bool isUnbroken);
     /// The clock has jumped by so much. The time watched since `since` moves with it, as the open incidents do.
     void shift(qint64 by, qint64 since);
@@ -25,7 +25,7 @@ public:
     qint64 resumedAt() const { return m_resumedAt; }
 
 private:
-    void addFailures(const HarmBook &harms, qint64 now);
+    void addFailures(const HarmLedger &harms, qint64 now);
 
     std::optional<UptimeSpan> m_current;
     std::optional<UptimeSpan> m_present;

@@ -4,7 +4,7 @@
 
 #include "base/ShellQuoting.h"
 #include "postgres/Connection.h"
-#include "postgres/StatusParts.h"
+#include "postgres/StatusSections.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -101,34 +101,34 @@ private:
     }
 
     /// Leaves out what the server has refused lately, and notes that in the answer.
-    QList<StatusPart> dueParts(bool areTables)
+    QList<StatusSection> dueSections(bool areTables)
     {
-        QList<StatusPart> parts;
-        for (const StatusPart &part : statusParts()) {
-            if (part.isTable != areTables ||
-                (areTables && !m_values.value("readable"_L1).toArray().contains(part.name)))
+        QList<StatusSection> sections;
+        for (const StatusSection &section : statusSections()) {
+            if (section.isTable != areTables ||
+                (areTables && !m_values.value("readable"_L1).toArray().contains(section.name)))
                 continue;
-            const auto refusal = m_session.m_refusals.constFind(part.name);
+            const auto refusal = m_session.m_refusals.constFind(section.name);
             if (refusal != m_session.m_refusals.constEnd() && m_clock.now() < refusal->until)
-                m_values.insert(part.unreadKey(), refusal->error);
+                m_values.insert(section.unreadKey(), refusal->error);
             else
-                parts.append(part);
+                sections.append(section);
         }
-        return parts;
+        return sections;
     }
 
     void askStatus(bool wasKept)
     {
         m_values = {};
         m_areTablesAsked = false;
-        m_batches = {dueParts(false)};
+        m_batches = {dueSections(false)};
         askNext(wasKept);
     }
 
     void askNext(bool wasKept = false)
     {
         if (m_batches.isEmpty() && !std::exchange(m_areTablesAsked, true))
-            m_batches = {dueParts(true)};
+            m_batches = {dueSections(true)};
         if (m_batches.isEmpty() || m_batches.first().isEmpty())
             return finishStatus();
         const auto left = std::chrono::duration_cast<Milliseconds>(m_result.sentAt + m_request.timeout - m_clock.now());
@@ -146,30 +146,30 @@ private:
                             });
     }
 
-    /// Parts that fail together are asked for one by one, to find out which are to blame.
-    void take(const QList<StatusPart> &parts, const Reply &reply)
+    /// Sections that fail together are asked for one by one, to find out which are to blame.
+    void take(const QList<StatusSection> &sections, const Reply &reply)
     {
         if (reply.error.isEmpty()) {
             for (auto it = reply.values.begin(); it != reply.values.end(); ++it)
                 m_values.insert(it.key(), *it);
-        } else if (parts.size() > 1) {
-            for (const StatusPart &part : parts)
-                m_batches.append(QList<StatusPart>{part});
-        } else if (parts.first().name == statusParts().first().name) {
+        } else if (sections.size() > 1) {
+            for (const StatusSection &section : sections)
+                m_batches.append(QList<StatusSection>{section});
+        } else if (sections.first().name == statusSections().first().name) {
             return finish(reply);
         } else {
-            m_values.insert(parts.first().unreadKey(), reply.error);
+            m_values.insert(sections.first().unreadKey(), reply.error);
             if (isLastingError(reply.code))
-                m_session.m_refusals.insert(parts.first().name, {reply.error, m_clock.now() + RefusalPause});
+                m_session.m_refusals.insert(sections.first().name, {reply.error, m_clock.now() + RefusalPause});
         }
         askNext();
     }
 
     void finishStatus()
     {
-        for (const QList<StatusPart> &batch : std::as_const(m_batches)) {
-            for (const StatusPart &part : batch)
-                m_values.insert(part.unreadKey(), u"no answer"_s);
+        for (const QList<StatusSection> &batch : std::as_const(m_batches)) {
+            for (const StatusSection &section : batch)
+                m_values.insert(section.unreadKey(), u"no answer"_s);
         }
         const QJsonValue port = m_values.value("port"_L1);
         if (port.isDouble() && !isReplicaBehind(m_values) &&
@@ -210,8 +210,8 @@ private:
     std::unique_ptr<Timer> m_deadline;
     NetFailure m_ending = NetFailure::Timeout;
     TcpResult m_result;
-    std::shared_ptr<Link> m_former;     ///< until its replacement is open
-    QList<QList<StatusPart>> m_batches; ///< still to be asked for, each in one transaction
+    std::shared_ptr<Link> m_former;        ///< until its replacement is open
+    QList<QList<StatusSection>> m_batches; ///< still to be asked for, each in one transaction
     bool m_areTablesAsked = false;
     QJsonObject m_values;
 };

@@ -11,7 +11,7 @@
 namespace rollcall::postgres {
 
 /// Reads a server's status over one kept connection. The answer has the objects of `status.sql` in one, with
-/// `unread.PART` for each that is missing; `{ "error", "code", "routine" }` if the server refused; or `{}` if it
+/// `unread.SECTION` for each that is missing; `{ "error", "code", "routine" }` if the server refused; or `{}` if it
 /// answers and there is no password.
 class StatusSession final : public TcpSession
 {
@@ -41,7 +41,7 @@ private:
     Opener m_opener;
     QString m_shellCommand;
     std::shared_ptr<Link> m_kept;
-    QMap<QString, Refusal> m_refusals; ///< by part
+    QMap<QString, Refusal> m_refusals; ///< by section
     /// A name or a balancer may lead elsewhere by now, so such a connection is replaced after a few rounds.
     int m_indirectRounds = 0;
 };

@@ -12,15 +12,15 @@ PodFollower::PodFollower(Clock &clock, HttpClient &http, const ClusterFile &file
     : m_clock(clock),
       m_settings(*file.kubernetes),
       m_product(file.product),
-      m_site(std::make_shared<kube::Site>(clock, http, file))
+      m_session(std::make_shared<kube::ApiSession>(clock, http, file))
 {
-    m_site->listen(std::move(hasNews));
+    m_session->listen(std::move(hasNews));
 }
 
 PodFollower::~PodFollower()
 {
-    m_site->listen({}); // old probes may keep the site alive
-    m_site->allow({});
+    m_session->listen({}); // old probes may keep the session alive
+    m_session->allow({});
 }
 
 PodFollower::Change PodFollower::take(const WorkloadFact &fact, const ClusterFile &file)
@@ -42,7 +42,7 @@ PodFollower::Change PodFollower::take(const WorkloadFact &fact, const ClusterFil
     if (readyPods(former) == 0 && !change.toAsk.isEmpty())
         change.toAsk.append(file.targetName(file.proxyId()));
     change.hasOtherPods = std::exchange(m_names, names) != names;
-    m_site->gateway().setPods(std::move(readiness));
+    m_session->gateway().setPods(std::move(readiness));
     if (change.hasOtherPods && !change.isFirst) {
         m_unsettledUntil = m_clock.utc().addMSecs((2 * file.interval + file.retryAfter).count());
         change.toAsk.append(file.targetName(file.workloadId())); // the new probes drop a list that is under way
@@ -76,9 +76,9 @@ void PodFollower::explain(Answer &answer) const
         http->peerAddress = pod == m_fact.pods.end() ? QString() : pod->address;
     const kube::Refusal silent{.detail = u"the Kubernetes API server does not answer"_s};
     const kube::Refusal *noted = refusal(url, answer.spec->isWebSocket());
-    const kube::Refusal *stall = m_site->wasSilentSince(answer.at - answer.spec->timeout()) ? &silent
-                                 : noted && noted->isStall                                  ? noted
-                                                                                            : nullptr;
+    const kube::Refusal *stall = m_session->wasSilentSince(answer.at - answer.spec->timeout()) ? &silent
+                                 : noted && noted->isStall                                     ? noted
+                                                                                               : nullptr;
     std::visit(
         [&](auto &result) {
             const NetFailure failure = result.failure;
@@ -112,7 +112,7 @@ void PodFollower::explain(Observation &observation, const TargetSettings &target
 const kube::Refusal *PodFollower::refusal(const QUrl &url, bool isWebSocket) const
 {
     // The gateway cannot look into TLS.
-    return m_site->gateway().refusal(url.host(), url.port(), isWebSocket && url.scheme() != "https"_L1);
+    return m_session->gateway().refusal(url.host(), url.port(), isWebSocket && url.scheme() != "https"_L1);
 }
 
 std::vector<CollectRequest> PodFollower::collection(const ClusterFile &file) const
@@ -123,7 +123,7 @@ std::vector<CollectRequest> PodFollower::collection(const ClusterFile &file) con
         spec->id = name;
         spec->target = target;
         spec->endpoint = u"Kubernetes: GET "_s + path;
-        spec->request = std::make_shared<const HttpRequest>(m_site->request(path));
+        spec->request = std::make_shared<const HttpRequest>(m_session->request(path));
         const bool isLog = file.isPod(target);
         all.push_back({{.target = target,
                         .name = name,

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "health/state/PlannedWork.h"
-#include "kube/Site.h"
+#include "kube/ApiSession.h"
 #include "products/Product.h"
 
 namespace rollcall {
@@ -21,9 +21,9 @@ public:
 
     /// Whether it also serves this version of the file.
     bool fits(const ClusterFile &file) const { return file.kubernetes == m_settings && file.product == m_product; }
-    void allow(const QString &apiServer) { m_site->allow(apiServer); }
-    QString proxyUrl() const { return m_site->gateway().url(); }
-    std::shared_ptr<TcpSession> session() const { return m_site; }
+    void allow(const QString &apiServer) { m_session->allow(apiServer); }
+    QString proxyUrl() const { return m_session->gateway().url(); }
+    std::shared_ptr<TcpSession> session() const { return m_session; }
 
     struct Change
     {
@@ -49,7 +49,7 @@ private:
     Clock &m_clock;
     KubernetesSettings m_settings;
     QString m_product;
-    std::shared_ptr<kube::Site> m_site;
+    std::shared_ptr<kube::ApiSession> m_session;
     WorkloadFact m_fact;
     bool m_hasListed = false;
     QStringList m_names;

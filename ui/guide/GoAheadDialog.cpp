@@ -13,9 +13,9 @@ void addGoAhead(Prompts::Confirmation &question, const RunScope &scope)
 {
     const RunListing listing = RunListing::of(scope, words::wording().language());
     question.text = QString(question.text + u"\n\n"_s + listing.lead).trimmed();
-    for (const std::vector<RunListing::Part> *parts : {&listing.remarks, &listing.commands}) {
-        for (const RunListing::Part &part : *parts)
-            question.sections.push_back({part.heading, part.lines});
+    for (const std::vector<RunListing::Section> *sections : {&listing.remarks, &listing.commands}) {
+        for (const RunListing::Section &section : *sections)
+            question.sections.push_back({section.heading, section.lines});
     }
     question.ticks = listing.questions;
     question.refuse = DialogPrompts::tr("Cancel");

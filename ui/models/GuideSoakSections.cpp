@@ -20,18 +20,18 @@ struct GuideSoak
     Q_DECLARE_TR_FUNCTIONS(GuideSoak)
 };
 
-GuideSection comparisonOf(const soak::Trial &trial, const ProcedurePlan &plan)
+GuideSection comparisonOf(const soak::Comparison &comparison, const ProcedurePlan &plan)
 {
     static constexpr std::array Marks{GuideMark::Unknown, GuideMark::Good,    GuideMark::Warning,
                                       GuideMark::Warning, GuideMark::Waiting, GuideMark::Bad};
-    const QList<QStringList> table = soak::tableOf(trial, plan, words::wording().language());
+    const QList<QStringList> table = soak::tableOf(comparison, plan, words::wording().language());
     GuideSection section{.id = u"comparison"_s,
-                         .heading = trial.sides().version.isEmpty()
+                         .heading = comparison.sides().version.isEmpty()
                                         ? GuideSoak::tr("Are the new settings as good as the old?")
                                         : GuideSoak::tr("Is the new version as good as the old?"),
                          .rows = {{.cells = table.first().mid(1)}},
-                         .caption = GuideSoak::tr("Requests of the last %1").arg(words::age(trial.span()))};
-    for (const soak::Row &row : trial.rows()) {
+                         .caption = GuideSoak::tr("Requests of the last %1").arg(words::age(comparison.span()))};
+    for (const soak::Row &row : comparison.rows()) {
         const QStringList &cells = table[std::ssize(section.rows)];
         section.rows.push_back(
             {.id = cells.first(), .mark = Marks[std::size_t(row.level)], .text = cells.first(), .cells = cells.mid(1)});
@@ -45,9 +45,9 @@ void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
 {
     const std::optional<StepAdvice> hold = soak::adviceOnHold(rollout);
     const Gate *gate = soak::comparingGate(rollout.state().current());
-    if (const soak::Trial *trial = rollout.trial();
-        trial && !trial->rows().empty() && !trial->sides().changed.isEmpty()) {
-        sections.insert(sections.begin() + 1, comparisonOf(*trial, *rollout.state().plan));
+    if (const soak::Comparison *comparison = rollout.trial();
+        comparison && !comparison->rows().empty() && !comparison->sides().changed.isEmpty()) {
+        sections.insert(sections.begin() + 1, comparisonOf(*comparison, *rollout.state().plan));
         if (rollout.state().current()->isSoak)
             sections.erase(sections.begin());
         for (GuideSection &section : sections)

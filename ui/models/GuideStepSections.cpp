@@ -6,7 +6,7 @@
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/Standing.h"
 #include "guide/rollout/StepAdvice.h"
-#include "guide/soak/Trial.h"
+#include "guide/soak/Comparison.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"

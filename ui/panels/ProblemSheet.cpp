@@ -12,7 +12,7 @@
 #include "health/catalogue/AdviceContext.h"
 #include "health/wording/PlaceWording.h"
 #include "ui/models/Words.h"
-#include "ui/panels/Readings.h"
+#include "ui/panels/ProblemValues.h"
 #include <QJsonArray>
 
 using namespace Qt::StringLiterals;
@@ -41,7 +41,7 @@ public:
         const bool hasFigure = addVersions() || addSettings() || addLock() || addStacks();
         const std::optional<CardLine> toLog = addLog();
         if (!hasFigure && m_story.quotes.empty())
-            m_sheet.evidence = Readings::of(m_state, m_problem);
+            m_sheet.evidence = ProblemValues::of(m_state, m_problem);
         if (const Family family = familyOf(cause.code); family == Family::Membership || family == Family::Gossip)
             addLink(ProblemSheet::tr("Show who sees whom"), {u"gossip"_s});
         if (familyOf(cause.code) == Family::Consistency && cause.code != Code::ClockSkew && hasPeer(cause))
@@ -96,7 +96,7 @@ private:
     bool addVersions()
     {
         if (m_problem.cause().code == Code::VersionMismatch)
-            m_sheet.evidence = Readings::of(m_state, m_problem);
+            m_sheet.evidence = ProblemValues::of(m_state, m_problem);
         return !m_sheet.evidence.empty();
     }
 

@@ -10,7 +10,7 @@
 #include "ui/widgets/OutputBox.h"
 #include "ui/widgets/Prose.h"
 #include "ui/widgets/Speech.h"
-#include "watch/StepReading.h"
+#include "watch/AdviceCommand.h"
 
 #include <QGridLayout>
 #include <QPointer>
@@ -138,8 +138,8 @@ void StepList::addResults(QVBoxLayout &layout, const QString &results)
 
 void StepList::offerRun(QVBoxLayout &layout, const Step &step)
 {
-    const std::optional<StepReading> reading = m_file ? StepReading::of(*m_file, step) : std::nullopt;
-    if (!reading)
+    const std::optional<AdviceCommand> advised = m_file ? AdviceCommand::of(*m_file, step) : std::nullopt;
+    if (!advised)
         return;
     const QPointer button = Page::makeButton(layout.parentWidget(), tr("Run"), QStringLiteral("runStep"),
                                              tr("Read this over ssh, with one of the agreed commands"));
@@ -148,7 +148,7 @@ void StepList::offerRun(QVBoxLayout &layout, const Step &step)
     output->setLineWrapMode(QPlainTextEdit::NoWrap);
     output->hide();
     layout.addWidget(output);
-    const auto run = [this, button, output, listed = *reading] {
+    const auto run = [this, button, output, listed = *advised] {
         // The steps may have changed while the user was asked.
         if (!button || !m_cluster.isOpen())
             return;

@@ -7,7 +7,7 @@
 #include "health/activities/ActivityStates.h"
 #include "health/catalogue/Sources.h"
 #include "health/parts/PartKind.h"
-#include "health/rules/WayOfUsers.h"
+#include "health/rules/UserPath.h"
 
 #include <algorithm>
 #include <set>

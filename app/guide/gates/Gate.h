@@ -13,7 +13,7 @@
 namespace rollcall {
 
 namespace soak {
-class Trial;
+class Comparison;
 }
 
 /// What a gate asks of the cluster, or of a person.
@@ -46,7 +46,7 @@ enum class GateKind {
     /// Only ready pods are left: of the version `expected`, or made `after TIME`, or `stable` for the operator. Or just
     /// `image TAG` is set.
     RolledOut,
-    NoWorse,            ///< than the unchanged nodes or the time before; see soak::Trial
+    NoWorse,            ///< than the unchanged nodes or the time before; see soak::Comparison
     SafeToStart,        ///< no node has reported a pending migration; see RestartRisk
     NoOpenTransactions, ///< none that a migration would wait for
 };
@@ -128,7 +128,7 @@ struct GateContext
     const std::map<QString, std::vector<RequestSample>> *requests = nullptr;
     /// The only node that this computer reached through the proxy before the procedure; see gates::stickyNodeOf().
     QString stickyNode = {};
-    const soak::Trial *trial = nullptr;
+    const soak::Comparison *trial = nullptr;
 };
 
 struct GateResult

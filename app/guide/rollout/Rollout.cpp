@@ -281,7 +281,7 @@ void Rollout::compare()
     if (!soak::comparingGate(m_state.current()) || m_state.phase == Phase::Entering)
         return;
     if (!m_trial) {
-        m_trial = std::make_unique<soak::Trial>(
+        m_trial = std::make_unique<soak::Comparison>(
             m_state.figuresBefore,
             std::clamp<Milliseconds>(m_state.soak, std::chrono::minutes(5), std::chrono::minutes(30)));
         if (m_beforeUsers) // proving that users arrive may have taken a while

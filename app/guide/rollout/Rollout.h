@@ -107,7 +107,7 @@ public:
     /// As last observed; null before.
     const ClusterStatePtr &cluster() const { return m_cluster; }
     /// Null unless the current step compares new with old.
-    const soak::Trial *trial() const { return m_trial.get(); }
+    const soak::Comparison *trial() const { return m_trial.get(); }
     const Impact &impact() const { return m_meter.impact(); }
     /// Set while requests through the proxy fail.
     const std::optional<Outage> &outage() const { return m_meter.outage(); }
@@ -182,7 +182,7 @@ private:
     std::map<QString, TimePoint> m_seenStopped; ///< by node, the last time
     QString m_trouble;
     ImpactMeter m_meter;
-    std::unique_ptr<soak::Trial> m_trial;
+    std::unique_ptr<soak::Comparison> m_trial;
     ClusterStatePtr m_beforeUsers; ///< when the last step began, if that sends users to its nodes
 };
 

@@ -27,20 +27,20 @@ public:
         return (step.number > 0 ? u"%1. "_s.arg(step.number) : QString()) + step.title.in(m_language);
     }
 
-    RunListing::Part checks(const std::vector<StepOffer::Command> &commands) const
+    RunListing::Section checks(const std::vector<StepOffer::Command> &commands) const
     {
-        RunListing::Part part{say(QT_TRANSLATE_NOOP("Wording", "First, to test the logins")), {}};
+        RunListing::Section section{say(QT_TRANSLATE_NOOP("Wording", "First, to test the logins")), {}};
         for (const StepOffer::Command &each : commands) {
             const QString jump = each.remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(each.remote.jumpHost);
-            part.lines << say(QT_TRANSLATE_NOOP("Wording", "On {host} (ssh {login}):"),
-                              {{u"host"_s, each.host}, {u"login"_s, QString(jump + each.remote.login)}})
-                       << u"$ "_s + each.remote.shell;
+            section.lines << say(QT_TRANSLATE_NOOP("Wording", "On {host} (ssh {login}):"),
+                                 {{u"host"_s, each.host}, {u"login"_s, QString(jump + each.remote.login)}})
+                          << u"$ "_s + each.remote.shell;
         }
-        return part;
+        return section;
     }
 
     /// A command that several hosts run stands once, and so does a step that another node repeats.
-    RunListing::Part step(const RunScope::Step &step)
+    RunListing::Section step(const RunScope::Step &step)
     {
         QStringList shells;
         QMap<QString, QStringList> hosts;
@@ -49,11 +49,11 @@ public:
                 shells << each.remote.shell;
             hosts[each.remote.shell] << (each.remote.login == RemoteCommand::Here ? QString() : each.host);
         }
-        RunListing::Part part{titleOf(step), {}};
+        RunListing::Section section{titleOf(step), {}};
         const bool isOfOneGroup = std::ranges::all_of(hosts, [&hosts](const auto &of) { return of == hosts.first(); });
         if (const QString all = shells.join(u'\n'); shells.size() > 1 && isOfOneGroup && step.number > 0) {
             if (m_listed.contains(all))
-                return {part.heading,
+                return {section.heading,
                         {on(hosts.first()), say(QT_TRANSLATE_NOOP("Wording", "The same commands as in step {number}."),
                                                 {{u"number"_s, qint64(m_listed[all])}})}};
             m_listed.insert(all, step.number);
@@ -61,10 +61,10 @@ public:
         QStringList last;
         for (const QString &shell : std::as_const(shells)) {
             if (std::exchange(last, hosts[shell]) != hosts[shell])
-                part.lines << on(last);
-            part.lines += RunListing::linesOf(shell);
+                section.lines << on(last);
+            section.lines += RunListing::linesOf(shell);
         }
-        return part;
+        return section;
     }
 
 private:

@@ -9,15 +9,15 @@ namespace rollcall {
 /// A scope in words, for the terminal and the window alike.
 struct RunListing
 {
-    struct Part
+    struct Section
     {
         QString heading;
         QStringList lines; ///< commands begin with `$ `
     };
     QString lead;
     QStringList questions;
-    std::vector<Part> remarks; ///< what goes unchecked, and where the person is needed
-    std::vector<Part> commands;
+    std::vector<Section> remarks; ///< what goes unchecked, and where the person is needed
+    std::vector<Section> commands;
 
     /// After the prompts of a shell: `$ `, and `> ` where a long command goes on.
     static QStringList linesOf(const QString &shell);

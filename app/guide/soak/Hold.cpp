@@ -56,13 +56,13 @@ Sides sidesOf(const RolloutState &state, const ClusterState &cluster)
     return sides;
 }
 
-GateResult resultOf(const Trial &trial)
+GateResult resultOf(const Comparison &comparison)
 {
-    if (const QJsonObject worse = trial.regression(); !worse.isEmpty())
+    if (const QJsonObject worse = comparison.regression(); !worse.isEmpty())
         return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, worse}});
-    const bool isUnclear = std::ranges::count(trial.rows(), Level::Unclear, &Row::level) > 0;
-    const auto compared =
-        std::ranges::count_if(trial.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
+    const bool isUnclear = std::ranges::count(comparison.rows(), Level::Unclear, &Row::level) > 0;
+    const auto compared = std::ranges::count_if(
+        comparison.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
     if (!isUnclear && compared > 0)
         return gates::result(
             GateResult::Verdict::Holds,

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "guide/rollout/RolloutState.h"
-#include "guide/soak/Trial.h"
+#include "guide/soak/Comparison.h"
 
-// How a trial and a procedure bear on each other.
+// How a comparison and a procedure bear on each other.
 namespace rollcall::soak {
 
 /// The step's gate that compares; null if it has none.
@@ -13,11 +13,12 @@ const Gate *comparingGate(const ProcedureStep *step);
 /// Whether users may meet the change once this step has begun.
 bool beginsChange(const ProcedureStep &step);
 Sides sidesOf(const RolloutState &state, const ClusterState &cluster);
-GateResult resultOf(const Trial &trial);
+GateResult resultOf(const Comparison &comparison);
 
 /// The evidence of `upgrade.held`; empty if the procedure is not on hold.
 QJsonObject holdOf(const RolloutState &state);
-/// The same for the step's trial. It has `checking` if the nodes were set aside and put back since it was last judged.
+/// The same for the step's comparison. It has `checking` if the nodes were set aside and put back since it was last
+/// judged.
 QJsonObject holdToCheck(const RolloutState &state);
 GuideText reasonOf(const QJsonObject &hold);
 

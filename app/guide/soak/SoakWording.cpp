@@ -53,10 +53,10 @@ const char *remarkOn(const Row &row)
                : QT_TRANSLATE_NOOP("Wording", "worse");
 }
 
-StepAdvice adviceWhileChecking(const Trial &trial, const QJsonObject &hold)
+StepAdvice adviceWhileChecking(const Comparison &comparison, const QJsonObject &hold)
 {
-    const auto row = std::ranges::find(trial.rows(), Level::Checking, &Row::level);
-    const bool isCounted = row != trial.rows().end() && row->activity;
+    const auto row = std::ranges::find(comparison.rows(), Level::Checking, &Row::level);
+    const bool isCounted = row != comparison.rows().end() && row->activity;
     const int worked = isCounted ? int(std::min(row->workedSinceFix, 1e9)) : 0;
     StepAdvice advice;
     if (worked > 0)
@@ -83,10 +83,10 @@ StepAdvice adviceWhileChecking(const Trial &trial, const QJsonObject &hold)
 
 } // namespace
 
-QList<QStringList> tableOf(const Trial &trial, const ProcedurePlan &plan, const Wording::Language &language)
+QList<QStringList> tableOf(const Comparison &comparison, const ProcedurePlan &plan, const Wording::Language &language)
 {
     const Phrases phrases(language, nullptr);
-    const Sides &sides = trial.sides();
+    const Sides &sides = comparison.sides();
     const auto heading = [&](const char *ofSettings, const QString &version, const QStringList &nodes) {
         return Wording::plain(
             phrases.say({sides.version.isEmpty() ? ofSettings : QT_TRANSLATE_NOOP("Wording", "{version} on {nodes}")},
@@ -94,14 +94,14 @@ QList<QStringList> tableOf(const Trial &trial, const ProcedurePlan &plan, const 
     };
     QList<QStringList> table{
         {QString(),
-         trial.isByAccessLog()
+         comparison.isByAccessLog()
              ? phrases.text({QT_TRANSLATE_NOOP("Wording", "Since the change, at the proxy")})
              : heading(QT_TRANSLATE_NOOP("Wording", "New settings on {nodes}"), plan.to, sides.changed),
-         sides.unchanged.isEmpty() || trial.isByAccessLog()
+         sides.unchanged.isEmpty() || comparison.isByAccessLog()
              ? phrases.text({QT_TRANSLATE_NOOP("Wording", "Before the change")})
              : heading(QT_TRANSLATE_NOOP("Wording", "Old settings on {nodes}"), plan.from, sides.unchanged),
          QString()}};
-    for (const Row &row : trial.rows()) {
+    for (const Row &row : comparison.rows()) {
         const char *title = row.activity                     ? row.activity->title.constData()
                             : row.kind == Row::Kind::Plugins ? QT_TRANSLATE_NOOP("Wording", "Running plugins")
                                                              : QT_TRANSLATE_NOOP("Wording", "Goroutines");

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "guide/rollout/StepAdvice.h"
-#include "guide/soak/Trial.h"
+#include "guide/soak/Comparison.h"
 
 namespace rollcall::soak {
 
 /// The headings, then one line for each row: its title, both sides, and a remark.
-QList<QStringList> tableOf(const Trial &trial, const ProcedurePlan &plan, const Wording::Language &language);
+QList<QStringList> tableOf(const Comparison &comparison, const ProcedurePlan &plan, const Wording::Language &language);
 
 /// Why the procedure is on hold, and what can be done. Absent if it is not.
 std::optional<StepAdvice> adviceOnHold(const Rollout &rollout);

@@ -4,7 +4,7 @@
 #include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
-#include "health/rules/WayOfUsers.h"
+#include "health/rules/UserPath.h"
 #include "net/StockCertificate.h"
 #include "net/SystemProxy.h"
 

@@ -5,7 +5,7 @@
 #include "cluster/Roles.h"
 #include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Sources.h"
-#include "health/rules/WayOfUsers.h"
+#include "health/rules/UserPath.h"
 
 #include <QJsonArray>
 #include <set>

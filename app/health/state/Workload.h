@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// Reads the answer of kube::Site. Accepts any input.
+/// Reads the answer of kube::ApiSession. Accepts any input.
 WorkloadFact readWorkload(const QByteArray &json);
 /// Null if the cluster is not on Kubernetes, or nothing has been read yet.
 const WorkloadFact *workloadOf(const ClusterState &state);

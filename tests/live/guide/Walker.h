@@ -277,8 +277,8 @@ private:
         if (!scope)
             return false;
         m_shown.clear();
-        for (const RunListing::Part &part : RunListing::of(scope.value(), Wording().language()).commands)
-            m_shown += part.lines;
+        for (const RunListing::Section &section : RunListing::of(scope.value(), Wording().language()).commands)
+            m_shown += section.lines;
         m_hasFailed = false;
         m_goAhead.emplace(rollout(), m_bench.cluster.clock, scope.value(),
                           GoAhead::Hands{.offer = [this] { return offer(); },

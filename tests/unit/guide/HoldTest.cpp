@@ -160,13 +160,13 @@ TEST_P(HoldByAccessLog, ComesWithin30SecondsIfANodeFailsEveryRequest)
             state.activities = readings;
             return state;
         };
-        soak::Trial trial(soak::figuresBefore(read(0)), 5min);
+        soak::Comparison comparison(soak::figuresBefore(read(0)), 5min);
         ClusterState first = read(0);
         first.at += 1s;
-        trial.observe(first, {{u"app1"_s}}, {});
+        comparison.observe(first, {{u"app1"_s}}, {});
         for (std::size_t i = 0; i < failing.size(); ++i) {
-            trial.observe(read(failing[i] / nodes), {{u"app1"_s}}, {});
-            if (!trial.regression().isEmpty())
+            comparison.observe(read(failing[i] / nodes), {{u"app1"_s}}, {});
+            if (!comparison.regression().isEmpty())
                 return int(15 * (i + 1));
         }
         return 0;
@@ -292,17 +292,17 @@ TEST_F(OnHold, TooFewRequestsBlockNothing)
 TEST_F(OnHold, DoubtEndsEvenIfTheChangedNodeGivesNoMetrics)
 {
     failUploadsIf(isUpgraded);
-    soak::Trial trial(soak::figuresBefore(*cluster.last), 5min);
+    soak::Comparison comparison(soak::figuresBefore(*cluster.last), 5min);
     failUploadsIf([](const Server &) { return true; });
     const auto watch = [&](int sweeps) {
         for (int i = 0; i < sweeps; ++i)
-            trial.observe(*cluster.sweep(15s), {{u"unread"_s}, {u"app2"_s}, u"11.0.1"_s, true}, {});
+            comparison.observe(*cluster.sweep(15s), {{u"unread"_s}, {u"app2"_s}, u"11.0.1"_s, true}, {});
     };
     watch(4);
-    EXPECT_TRUE(trial.needsTime());
+    EXPECT_TRUE(comparison.needsTime());
     watch(10);
-    EXPECT_FALSE(trial.needsTime());
-    EXPECT_FALSE(soak::resultOf(trial).isProven);
+    EXPECT_FALSE(comparison.needsTime());
+    EXPECT_FALSE(soak::resultOf(comparison).isProven);
 }
 
 TEST_F(OnHold, APluginThatNoLongerRunsHoldsIt)

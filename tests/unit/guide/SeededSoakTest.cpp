@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Upgrades of three nodes under seeded traffic. tests/README.md describes it.
-#include "guide/soak/Trial.h"
+#include "guide/soak/Comparison.h"
 #include "health/tracking/CounterReader.h"
 
 #include <QJsonDocument>
@@ -33,10 +33,10 @@ public:
             each.age = 0;
             each.slowness *= between(0.8, 1.3);
             const soak::Sides sides{{unchanged.takeFirst()}, unchanged, QStringLiteral("2"), true};
-            soak::Trial trial(before, 5min);
-            for (int seconds = 0; seconds <= 120 || trial.needsTime(); seconds += 15) {
-                trial.observe(round(15), sides, {});
-                why = trial.regression();
+            soak::Comparison comparison(before, 5min);
+            for (int seconds = 0; seconds <= 120 || comparison.needsTime(); seconds += 15) {
+                comparison.observe(round(15), sides, {});
+                why = comparison.regression();
                 heldAfter = seconds;
                 if (!why.isEmpty())
                     return 3 - int(unchanged.size());

@@ -8,7 +8,7 @@
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/Procedure.h"
 #include "health/state/Workload.h"
-#include "kube/Pace.h"
+#include "kube/RecheckPolicy.h"
 #include "kube/Selector.h"
 #include "kube/Summary.h"
 #include "unit/health/Bench.h"
@@ -167,13 +167,13 @@ TEST_F(Workloads, TheLinesToCommitCoverSizeAndJobServer)
 
 TEST_F(Workloads, EarlyRoundsEndWhenNothingChanges)
 {
-    kube::Pace pace;
+    kube::RecheckPolicy policy;
     QJsonObject summary{{u"reconciling"_s, true}};
-    EXPECT_TRUE(pace.wantsEarlyRound(summary, bench.now()));
-    EXPECT_TRUE(pace.wantsEarlyRound(summary, bench.now() + 29s));
-    EXPECT_FALSE(pace.wantsEarlyRound(summary, bench.now() + 31s));
+    EXPECT_TRUE(policy.wantsEarlyRound(summary, bench.now()));
+    EXPECT_TRUE(policy.wantsEarlyRound(summary, bench.now() + 29s));
+    EXPECT_FALSE(policy.wantsEarlyRound(summary, bench.now() + 31s));
     summary.insert(u"wanted", 3);
-    EXPECT_TRUE(pace.wantsEarlyRound(summary, bench.now() + 32s));
+    EXPECT_TRUE(policy.wantsEarlyRound(summary, bench.now() + 32s));
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "guide/soak/Trial.h"
+#include "guide/soak/Comparison.h"
 #include "health/activities/Doubts.h"
 #include "health/state/ClusterState.h"
 #include "support/LoggedSite.h"
@@ -170,15 +170,15 @@ TEST_F(AccessJudge, ASoakIsHeldIfAThirdOfUploadsAreRefusedButNotForOneUser)
     };
     const QJsonObject before = soak::figuresBefore(stateNow());
     const auto soakWith = [&](int refusedClients) {
-        soak::Trial trial(before, 5min);
+        soak::Comparison comparison(before, 5min);
         for (int i = 0; i < 27; ++i) {
             request(i % 6, Upload, i % 6 < refusedClients ? 413 : 201);
             if (i % 3 == 2)
                 read();
-            trial.observe(stateNow(), {{u"a"_s}, {u"b"_s, u"c"_s}}, {});
+            comparison.observe(stateNow(), {{u"a"_s}, {u"b"_s, u"c"_s}}, {});
         }
-        EXPECT_EQ(trial.rows().size(), 4U);
-        return trial.regression();
+        EXPECT_EQ(comparison.rows().size(), 4U);
+        return comparison.regression();
     };
     EXPECT_TRUE(soakWith(0).isEmpty());
     EXPECT_TRUE(soakWith(1).isEmpty());

@@ -100,7 +100,7 @@ void SetupForm::tell(const QString &text, std::optional<Tone> tone)
 void SetupForm::forgetTest()
 {
     m_test.reset();
-    m_trial.reset();
+    m_canaryTest.reset();
     m_canaryNode = {};
     m_route.reset();
     m_logins.reset();
@@ -169,12 +169,13 @@ void SetupForm::testNext()
     means.agreements = &agreed;
     means.secrets.keychain = m_change.get();
     if (m_targets.empty()) {
-        m_trial = std::make_unique<CanaryTrial>(means, m_tested, std::exchange(m_canaryNode, {}), *m_route);
+        m_canaryTest =
+            std::make_unique<CanaryConnectionTest>(means, m_tested, std::exchange(m_canaryNode, {}), *m_route);
         connect(
-            m_trial.get(), &CanaryTrial::finished, this,
+            m_canaryTest.get(), &CanaryConnectionTest::finished, this,
             [this] {
-                if (m_trial && !m_trial->report().lines.empty())
-                    take(m_trial->report());
+                if (m_canaryTest && !m_canaryTest->report().lines.empty())
+                    take(m_canaryTest->report());
             },
             Qt::QueuedConnection);
         return;

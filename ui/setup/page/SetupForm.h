@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "setup/CanaryTrial.h"
+#include "setup/CanaryConnectionTest.h"
 #include "setup/ConnectionTest.h"
 #include "setup/JumpRoute.h"
 #include "setup/LoginTest.h"
@@ -98,7 +98,7 @@ private:
     std::unique_ptr<ConnectionTest> m_test;
     std::unique_ptr<LoginTest> m_logins;
     TargetId m_canaryNode; ///< invalid: no test post is due
-    std::unique_ptr<CanaryTrial> m_trial;
+    std::unique_ptr<CanaryConnectionTest> m_canaryTest;
 };
 
 } // namespace rollcall

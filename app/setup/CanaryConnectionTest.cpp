@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "setup/CanaryTrial.h"
+#include "setup/CanaryConnectionTest.h"
 
 #include "base/PlainText.h"
 #include "health/OwnRequests.h"
@@ -12,7 +12,7 @@
 
 namespace rollcall {
 
-struct CanaryTrial::Private
+struct CanaryConnectionTest::Private
 {
     SetupMeans means;
     Agreements agreements;
@@ -25,7 +25,8 @@ struct CanaryTrial::Private
     bool hasArrived = false;
 };
 
-CanaryTrial::CanaryTrial(const SetupMeans &means, const ClusterFile &file, TargetId node, const JumpRoute &route)
+CanaryConnectionTest::CanaryConnectionTest(const SetupMeans &means, const ClusterFile &file, TargetId node,
+                                           const JumpRoute &route)
     : d(new Private{means, means.agreements ? *means.agreements : Agreements(),
                     route.proxyTo(file.settings(node).url, file.httpProxy), WebSocketClient::make(means.clock)})
 {
@@ -36,12 +37,12 @@ CanaryTrial::CanaryTrial(const SetupMeans &means, const ClusterFile &file, Targe
     alone->database.servers.clear();
     d->gate = std::make_unique<SecretGate>(alone, &d->agreements, means.secrets, [this] { begin(); });
     d->gate->start();
-    QTimer::singleShot(0, this, &CanaryTrial::begin);
+    QTimer::singleShot(0, this, &CanaryConnectionTest::begin);
 }
 
-CanaryTrial::~CanaryTrial() = default;
+CanaryConnectionTest::~CanaryConnectionTest() = default;
 
-void CanaryTrial::begin()
+void CanaryConnectionTest::begin()
 {
     if (!d->gate->isComplete() || std::exchange(d->hasBegun, true))
         return;
@@ -63,7 +64,7 @@ void CanaryTrial::begin()
     finish();
 }
 
-void CanaryTrial::take(const Observation &observation)
+void CanaryConnectionTest::take(const Observation &observation)
 {
     const Outcome &outcome = observation.outcome;
     QString got;
@@ -90,7 +91,7 @@ void CanaryTrial::take(const Observation &observation)
         d->fault = tr("%1: %2").arg(observation.spec->endpoint, got.isEmpty() ? outcome.detail : got);
 }
 
-void CanaryTrial::finish()
+void CanaryConnectionTest::finish()
 {
     if (d->fault.isEmpty() && d->hasArrived)
         m_report.add(ConnectionReport::Step::Post, tr("The message arrived"));

@@ -9,7 +9,7 @@
 namespace rollcall::kube {
 
 /// Decides when to ask again before the next interval. Only pods are watched, and the workload's status follows them.
-class Pace
+class RecheckPolicy
 {
 public:
     bool wantsEarlyRound(const QJsonObject &summary, TimePoint now)

@@ -11,7 +11,7 @@
 namespace rollcall {
 
 /// Gives each run of failures to one incident, and so dates and counts what users felt of it.
-class HarmBook
+class HarmLedger
 {
 public:
     /// Forgets the outcomes so far, and those from before that moment.

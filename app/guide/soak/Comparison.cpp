@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "guide/soak/Trial.h"
+#include "guide/soak/Comparison.h"
 #include "cluster/Roles.h"
 #include "health/activities/ActivityLedger.h"
 
@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall::soak {
 
-void Trial::countFrom(const ClusterState &state)
+void Comparison::countFrom(const ClusterState &state)
 {
     for (const TargetStatePtr &target : state.targets) {
         if (const TargetFacts &facts = target->facts; current(facts.metrics))
@@ -21,7 +21,7 @@ void Trial::countFrom(const ClusterState &state)
 }
 
 /// Whether the node has given new metrics.
-bool Trial::read(const TargetState &target)
+bool Comparison::read(const TargetState &target)
 {
     const QString &name = target.settings.name;
     const bool isChanged = m_sides.changed.contains(name);
@@ -55,7 +55,7 @@ bool Trial::read(const TargetState &target)
 }
 
 /// Whether it has a new round.
-bool Trial::readAccessLog(const ClusterState &state)
+bool Comparison::readAccessLog(const ClusterState &state)
 {
     const bool isCounted = std::ranges::any_of(state.targets, [this](const TargetStatePtr &each) {
         return m_sides.changed.contains(each->settings.name) && each->facts.metrics &&
@@ -97,7 +97,7 @@ bool Trial::readAccessLog(const ClusterState &state)
     return true;
 }
 
-void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonObject &held)
+void Comparison::observe(const ClusterState &state, const Sides &sides, const QJsonObject &held)
 {
     const bool wasPatient = age() < Patience;
     m_now = state.at;
@@ -125,13 +125,13 @@ void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonOb
                              [](const Row &row) { return std::max(row.level, Level::Unclear); });
 }
 
-std::size_t Trial::thirdOf(TimePoint at) const
+std::size_t Comparison::thirdOf(TimePoint at) const
 {
     return 3 * (m_now - at) <= span() ? 2 : 3 * (m_now - at) <= 2 * span() ? 1 : 0;
 }
 
 /// A new pod has no past, so all the old ones stand in for it.
-Figures Trial::before(const QStringList &nodes) const
+Figures Comparison::before(const QStringList &nodes) const
 {
     const QJsonObject known = m_before[u"nodes"].toObject();
     Figures figures;
@@ -140,7 +140,7 @@ Figures Trial::before(const QStringList &nodes) const
     return figures;
 }
 
-Sample Trial::sampleOf(const Readings &readings, int way) const
+Sample Comparison::sampleOf(const Readings &readings, int way) const
 {
     Sample sample{.sum = {.isPresent = true},
                   .age = age(),
@@ -156,7 +156,7 @@ Sample Trial::sampleOf(const Readings &readings, int way) const
     return sample;
 }
 
-Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const
+Row Comparison::weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const
 {
     const Activity &activity = *activityWays()[std::size_t(way)].activity;
     const QString held = m_held[u"way"] == nameOfWay(way) && m_held.contains(u"ofOld") == isOfOld
@@ -192,7 +192,7 @@ Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual,
     return row;
 }
 
-QJsonObject Trial::collapse(const Figures &ownPast, const Figures &recent) const
+QJsonObject Comparison::collapse(const Figures &ownPast, const Figures &recent) const
 {
     const auto isOfUsers = [](int way) { return activityWays()[std::size_t(way)].counted.isEmpty(); };
     const auto isSound = [](const Attempts &some) { return some.broken <= 0.1 * some.count(); };
@@ -242,7 +242,7 @@ QJsonObject Trial::collapse(const Figures &ownPast, const Figures &recent) const
     return evidence;
 }
 
-void Trial::compareActivities()
+void Comparison::compareActivities()
 {
     const Figures ownPast = m_logged ? Figures::fromJson(m_before.value(u"logged")) : before(m_sides.changed);
     const Figures theirPast = before(m_sides.unchanged);
@@ -281,7 +281,7 @@ void Trial::compareActivities()
     }
 }
 
-void Trial::comparePlugins(const ClusterState &state, Figures unchanged)
+void Comparison::comparePlugins(const ClusterState &state, Figures unchanged)
 {
     Figures changed;
     bool isSettled = true;
@@ -311,7 +311,7 @@ void Trial::comparePlugins(const ClusterState &state, Figures unchanged)
     m_rows.push_back(row);
 }
 
-void Trial::compareGoroutines(const Figures &unchanged)
+void Comparison::compareGoroutines(const Figures &unchanged)
 {
     const bool isHeld = m_held.value(u"worse") == "goroutines"_L1;
     const double now = m_changed.empty() ? 0 : m_changed.back().figures.goroutines;
@@ -328,7 +328,7 @@ void Trial::compareGoroutines(const Figures &unchanged)
                       .evidence = {{u"worse"_s, u"goroutines"_s}, {u"count"_s, now}, {u"usual"_s, usual}}});
 }
 
-QJsonObject Trial::regression() const
+QJsonObject Comparison::regression() const
 {
     const auto isHeld = [this](const Row &row) {
         return row.level >= Level::Checking &&
@@ -351,7 +351,7 @@ QJsonObject Trial::regression() const
     return evidence;
 }
 
-bool Trial::needsTime() const
+bool Comparison::needsTime() const
 {
     // A changed node may never give its metrics.
     const std::chrono::duration<double> waited = m_now - m_begunAt.value_or(m_firstLook.value_or(m_now));

@@ -9,14 +9,14 @@ namespace rollcall {
 struct Observation;
 
 /// Runs the file's canary once on one node, if the agreements allow it.
-class CanaryTrial final : public QObject
+class CanaryConnectionTest final : public QObject
 {
     Q_OBJECT
 
 public:
     /// Starts from the event loop. `route` must be settled.
-    CanaryTrial(const SetupMeans &means, const ClusterFile &file, TargetId node, const JumpRoute &route);
-    ~CanaryTrial() override;
+    CanaryConnectionTest(const SetupMeans &means, const ClusterFile &file, TargetId node, const JumpRoute &route);
+    ~CanaryConnectionTest() override;
 
     /// Empty until it has finished.
     const ConnectionReport &report() const { return m_report; }

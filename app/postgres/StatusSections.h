@@ -9,7 +9,7 @@
 namespace rollcall::postgres {
 
 /// A section of `status.sql`.
-struct StatusPart
+struct StatusSection
 {
     QString name;
     QString query;
@@ -19,8 +19,8 @@ struct StatusPart
     QString unreadKey() const { return QStringLiteral("unread.") + name; }
 };
 
-const QList<StatusPart> &statusParts();
-/// One read-only transaction that gives these parts as one object.
-QByteArray statementsFor(const QList<StatusPart> &parts, Milliseconds timeout);
+const QList<StatusSection> &statusSections();
+/// One read-only transaction that gives these sections as one object.
+QByteArray statementsFor(const QList<StatusSection> &sections, Milliseconds timeout);
 
 } // namespace rollcall::postgres

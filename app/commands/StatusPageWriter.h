@@ -16,12 +16,12 @@ class IncidentTracker;
 class StatusPast;
 
 /// Keeps the file of `watch --page` current. Reads and writes in the background, so that a slow disk delays no alert.
-class PageKeeper
+class StatusPageWriter
 {
 public:
     /// `history`: the folder with the cluster's past; empty: the page knows only what this watch saw. `complain` gets
     /// each new trouble once.
-    PageKeeper(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain);
+    StatusPageWriter(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain);
 
     /// Whether a page can be written there.
     static Result<void> prepare(const QString &path);

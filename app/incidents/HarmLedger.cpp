@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "incidents/HarmBook.h"
+#include "incidents/HarmLedger.h"
 
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
@@ -66,13 +66,13 @@ bool isDuring(const Incident &incident, const UserOutcome &outcome, qint64 inter
 
 } // namespace
 
-void HarmBook::interrupt(TimePoint since)
+void HarmLedger::interrupt(TimePoint since)
 {
     *this = {};
     m_witnesses = Witnesses(since);
 }
 
-void HarmBook::take(const ClusterState &state)
+void HarmLedger::take(const ClusterState &state)
 {
     m_now = state.utc.toMSecsSinceEpoch();
     m_interval = state.file->interval.count();
@@ -96,7 +96,7 @@ void HarmBook::take(const ClusterState &state)
     });
 }
 
-void HarmBook::rekey(const QString &from, const QString &to)
+void HarmLedger::rekey(const QString &from, const QString &to)
 {
     for (auto &[id, claim] : m_claims)
         claim.key = claim.key == from ? to : claim.key;
@@ -104,7 +104,7 @@ void HarmBook::rekey(const QString &from, const QString &to)
         loss.key = loss.key == from ? to : loss.key;
 }
 
-qint64 HarmBook::lastFailureOf(const Problem &problem) const
+qint64 HarmLedger::lastFailureOf(const Problem &problem) const
 {
     const QStringList named =
         entryOf(problem.cause().code).scope == Scope::Proxy ? QStringList{UserOutcome::Service} : problem.activities();
@@ -114,7 +114,7 @@ qint64 HarmBook::lastFailureOf(const Problem &problem) const
     return last;
 }
 
-qint64 HarmBook::allAwaySince() const
+qint64 HarmLedger::allAwaySince() const
 {
     const auto found = std::ranges::find_if(m_runs.all(), [this](const FailureRun &each) {
         return isOfAllNodes(each) && m_now - each.to < 2 * m_interval;
@@ -122,7 +122,7 @@ qint64 HarmBook::allAwaySince() const
     return found == m_runs.all().end() ? 0 : found->from;
 }
 
-UptimeSpan HarmBook::spanOf(const FailureRun &run, UptimeSpan::Level level) const
+UptimeSpan HarmLedger::spanOf(const FailureRun &run, UptimeSpan::Level level) const
 {
     UptimeSpan span{run.from, run.to, level};
     for (const Activity &each : allActivities()) {
@@ -133,7 +133,7 @@ UptimeSpan HarmBook::spanOf(const FailureRun &run, UptimeSpan::Level level) cons
     return span;
 }
 
-void HarmBook::claimRun(const FailureRun &run, Claim wanted, qint64 since)
+void HarmLedger::claimRun(const FailureRun &run, Claim wanted, qint64 since)
 {
     const auto known = m_claims.find(run.id);
     if (known == m_claims.end()) {
@@ -158,7 +158,7 @@ void HarmBook::claimRun(const FailureRun &run, Claim wanted, qint64 since)
     }
 }
 
-void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpact &impact, qint64 notBefore)
+void HarmLedger::claim(Incident &incident, const Problem &problem, const UserImpact &impact, qint64 notBefore)
 {
     const QStringList named = problem.activities() << impact.lacking;
     const qint64 since = std::min(m_now, problem.cause().since.toMSecsSinceEpoch());
@@ -193,7 +193,7 @@ void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpac
 }
 
 /// For what no outcome shows, such as slowness or a split.
-void HarmBook::dateByFindings(Incident &incident, const Problem &problem, const UserImpact &impact) const
+void HarmLedger::dateByFindings(Incident &incident, const Problem &problem, const UserImpact &impact) const
 {
     UptimeSpan span{m_now, m_now, impact.level == UserImpact::Level::Outage ? HarmLevel::Outage : HarmLevel::Degraded};
     for (const QJsonValue row : impact.activities) {
@@ -227,7 +227,7 @@ void HarmBook::dateByFindings(Incident &incident, const Problem &problem, const 
         incident.harms.push_back({span});
 }
 
-void HarmBook::write(Incident &incident, const FailureRun &run, Claim &claim) const
+void HarmLedger::write(Incident &incident, const FailureRun &run, Claim &claim) const
 {
     Harm harm{spanOf(run, claim.isOutage ? HarmLevel::Outage : HarmLevel::Degraded), run.subject, run.endedAt,
               run.isOpen(), run.isOnlyLogged && run.isVital()};
@@ -250,7 +250,7 @@ void HarmBook::write(Incident &incident, const FailureRun &run, Claim &claim) co
 }
 
 /// Requests go to the incident that has claimed their run, or else to the first one during which they failed.
-void HarmBook::countLosses(Incident &incident)
+void HarmLedger::countLosses(Incident &incident)
 {
     for (Loss &loss : m_losses) {
         const auto found = m_claims.find(loss.run);
@@ -269,7 +269,7 @@ void HarmBook::countLosses(Incident &incident)
     }
 }
 
-void HarmBook::settle(Incident &incident, bool isPresent)
+void HarmLedger::settle(Incident &incident, bool isPresent)
 {
     std::erase_if(m_revoked, [&incident](const Claim &each) {
         if (each.key == incident.key && each.written)

@@ -31,11 +31,11 @@ struct Row
 };
 
 /// Compares the changed nodes with the others and with the time before, during one step.
-class Trial
+class Comparison
 {
 public:
     /// `before` is from figuresBefore(). Readings count for as long as `window`.
-    Trial(QJsonObject before, Milliseconds window) : m_before(std::move(before)), m_window(window) {}
+    Comparison(QJsonObject before, Milliseconds window) : m_before(std::move(before)), m_window(window) {}
 
     /// Before the first observe(): the nodes' requests count from this state on.
     void countFrom(const ClusterState &state);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/panels/Readings.h"
+#include "ui/panels/ProblemValues.h"
 #include "cluster/Roles.h"
 #include "health/state/Databases.h"
 #include "health/tracking/BeliefBlocks.h"
@@ -41,7 +41,7 @@ QString groupOf(const QJsonObject &groups, const TargetState &node)
 
 } // namespace
 
-QString Readings::component(const Finding &cause, const TargetFacts &facts)
+QString ProblemValues::component(const Finding &cause, const TargetFacts &facts)
 {
     const HealthFact *health = current(facts.deepHealth);
     if (!health) {
@@ -54,7 +54,7 @@ QString Readings::component(const Finding &cause, const TargetFacts &facts)
     return (found->ok ? tr("%1 works") : tr("%1 fails")).arg(found->name);
 }
 
-QString Readings::connections(const ClusterState &state, const TargetState &node)
+QString ProblemValues::connections(const ClusterState &state, const TargetState &node)
 {
     const auto proxy =
         std::ranges::find_if(state.targets, [](const auto &each) { return each->httpShare.has_value(); });
@@ -65,7 +65,7 @@ QString Readings::connections(const ClusterState &state, const TargetState &node
     return tr("%1 of %2 connections").arg(own == share.nodes.end() ? 0 : own->second).arg(share.connections);
 }
 
-QString Readings::deliveries(const TargetFacts &facts)
+QString ProblemValues::deliveries(const TargetFacts &facts)
 {
     const DeliveryFact *fact = current(facts.delivery);
     if (!fact || fact->deliveries.empty())
@@ -77,7 +77,7 @@ QString Readings::deliveries(const TargetFacts &facts)
                : tr("From %3: %1 of %2 lost").arg(worst.lost).arg(worst.sent).arg(worst.from);
 }
 
-QString Readings::peersSeen(const ClusterState &state, const Finding &cause, const TargetState &node)
+QString ProblemValues::peersSeen(const ClusterState &state, const Finding &cause, const TargetState &node)
 {
     if (const auto asked = node.facts.outcomes.find(u"gossip"_s); familyOf(cause.code) == Family::Gossip &&
                                                                   asked != node.facts.outcomes.end() &&
@@ -102,7 +102,7 @@ QString Readings::peersSeen(const ClusterState &state, const Finding &cause, con
     return isKnown ? tr("Sees all other nodes") : QString();
 }
 
-QString Readings::valueOn(const ClusterState &state, const Finding &cause, const TargetState &target)
+QString ProblemValues::valueOn(const ClusterState &state, const Finding &cause, const TargetState &target)
 {
     switch (cause.code) {
     case Code::VersionMismatch:
@@ -160,7 +160,7 @@ QString Readings::valueOn(const ClusterState &state, const Finding &cause, const
     }
 }
 
-CardLines Readings::of(const ClusterState &state, const Problem &problem)
+CardLines ProblemValues::of(const ClusterState &state, const Problem &problem)
 {
     CardLines rows;
     const auto add = [&](const TargetState &target, Tone tone) {

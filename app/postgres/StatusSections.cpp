@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "postgres/StatusParts.h"
+#include "postgres/StatusSections.h"
 #include <QFile>
 #include <QRegularExpression>
 
@@ -21,26 +21,26 @@ QByteArray guardFor(Milliseconds timeout)
 
 } // namespace
 
-const QList<StatusPart> &statusParts()
+const QList<StatusSection> &statusSections()
 {
-    static const QList<StatusPart> parts = [] {
+    static const QList<StatusSection> sections = [] {
         QFile file(u":/postgres/status.sql"_s);
         const QString text = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-        const QRegularExpression section(uR"(-- (part|table): (\w+)\n((?:.+\n)+))"_s);
-        QList<StatusPart> all;
-        for (const QRegularExpressionMatch &match : section.globalMatch(text))
+        const QRegularExpression pattern(uR"(-- (part|table): (\w+)\n((?:.+\n)+))"_s);
+        QList<StatusSection> all;
+        for (const QRegularExpressionMatch &match : pattern.globalMatch(text))
             all.append({match.captured(2), match.captured(3), match.captured(1) == "table"_L1});
         return all;
     }();
-    return parts;
+    return sections;
 }
 
-QByteArray statementsFor(const QList<StatusPart> &parts, Milliseconds timeout)
+QByteArray statementsFor(const QList<StatusSection> &sections, Milliseconds timeout)
 {
     QStringList objects;
-    for (const StatusPart &part : parts)
-        objects.append(
-            u"coalesce((%1)::jsonb, jsonb_build_object('%2', 'not offered'))"_s.arg(part.query, part.unreadKey()));
+    for (const StatusSection &section : sections)
+        objects.append(u"coalesce((%1)::jsonb, jsonb_build_object('%2', 'not offered'))"_s.arg(section.query,
+                                                                                               section.unreadKey()));
     return guardFor(timeout) + u"SELECT jsonb_strip_nulls(%1);"_s.arg(objects.join(u" || "_s)).toUtf8();
 }
 

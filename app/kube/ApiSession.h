@@ -4,7 +4,7 @@
 
 #include "kube/Gateway.h"
 #include "kube/Kubectl.h"
-#include "kube/Pace.h"
+#include "kube/RecheckPolicy.h"
 #include "net/HttpClient.h"
 #include "net/TcpConnect.h"
 
@@ -12,10 +12,10 @@ namespace rollcall::kube {
 
 /// The way into one namespace. Each exchange reads the pods and their workload, and answers with their summary or with
 /// a `trouble`. kubectl is started as needed.
-class Site final : public TcpSession
+class ApiSession final : public TcpSession
 {
 public:
-    Site(Clock &clock, HttpClient &http, const ClusterFile &file);
+    ApiSession(Clock &clock, HttpClient &http, const ClusterFile &file);
 
     /// The API server for which kubectl may run; empty: none.
     void allow(const QString &server);
@@ -54,7 +54,7 @@ private:
     Gateway m_gateway;
     std::unique_ptr<HttpCall> m_watch;
     Round *m_waiting = nullptr; ///< for kubectl to start
-    Pace m_pace;
+    RecheckPolicy m_recheck;
     std::map<QString, std::pair<Error, TimePoint>> m_denials; ///< by path, with their end
     QStringList m_owners; ///< of the last pods; a selector may name labels that only pods have
     TimePoint m_answeredAt = TimePoint::min();

@@ -9,9 +9,9 @@
 namespace rollcall {
 
 /// The value that a problem is about, on the parts that it blames and on their peers.
-class Readings
+class ProblemValues
 {
-    Q_DECLARE_TR_FUNCTIONS(Readings)
+    Q_DECLARE_TR_FUNCTIONS(ProblemValues)
 
 public:
     /// Rows of a table; empty if the blamed parts have no such value.

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "kube/Site.h"
+#include "kube/ApiSession.h"
 
 #include "cluster/Pods.h"
 #include "cluster/ProductProfile.h"
@@ -37,19 +37,19 @@ QString podsPath(const QString &selector)
 
 } // namespace
 
-class Site::Round final : public TcpConnect
+class ApiSession::Round final : public TcpConnect
 {
 public:
-    Round(Site &site, TcpRequest request, Finished finished)
-        : m_site(site),
+    Round(ApiSession &session, TcpRequest request, Finished finished)
+        : m_session(session),
           m_request(std::move(request)),
           m_finished(std::move(finished)),
-          m_end(site.m_clock.makeTimer([this] { deliver(); }))
+          m_end(session.m_clock.makeTimer([this] { deliver(); }))
     {
-        m_result.sentAt = site.m_clock.now();
-        m_result.sentUtc = site.m_clock.utc();
+        m_result.sentAt = session.m_clock.now();
+        m_result.sentUtc = session.m_clock.utc();
         m_end->startAt(m_result.sentAt + m_request.timeout);
-        if (std::optional<Error> trouble = site.launch())
+        if (std::optional<Error> trouble = session.launch())
             finish(std::move(trouble));
         else
             proceed();
@@ -57,8 +57,8 @@ public:
 
     ~Round() override
     {
-        if (m_site.m_waiting == this)
-            m_site.m_waiting = nullptr;
+        if (m_session.m_waiting == this)
+            m_session.m_waiting = nullptr;
     }
 
     void cancel() override
@@ -69,10 +69,10 @@ public:
 
     void proceed()
     {
-        if (std::optional<Error> failure = m_site.m_kubectl->failure())
+        if (std::optional<Error> failure = m_session.m_kubectl->failure())
             finish(std::move(failure));
-        else if (m_site.m_kubectl->socketPath().isEmpty())
-            m_site.m_waiting = this;
+        else if (m_session.m_kubectl->socketPath().isEmpty())
+            m_session.m_waiting = this;
         else
             askPods();
     }
@@ -84,7 +84,7 @@ private:
     void get(const HttpRequest &request, const std::function<void(const QByteArray &)> &next, Need need = Need::Wanted)
     {
         const QString path = request.url.path();
-        if (const Error *denial = need == Need::Required ? nullptr : m_site.denial(path)) {
+        if (const Error *denial = need == Need::Required ? nullptr : m_session.denial(path)) {
             noteGap(*denial, need);
             return next({});
         }
@@ -94,11 +94,11 @@ private:
             const Error trouble = troubleIn(result);
             if (need == Need::Required || !result.answered() || trouble.code == "login"_L1)
                 return finish(trouble);
-            m_site.noteDenial(path, result);
+            m_session.noteDenial(path, result);
             noteGap(trouble, need);
             next({});
         };
-        m_calls.push_back(m_site.m_http.start(std::make_shared<const HttpRequest>(request), take));
+        m_calls.push_back(m_session.m_http.start(std::make_shared<const HttpRequest>(request), take));
     }
 
     void noteGap(const Error &trouble, Need need)
@@ -116,13 +116,13 @@ private:
             if (list[u"kind"] != "PodList"_L1)
                 return finish(Error{u"unreachable"_s, u"the answer is not a list of pods"_s});
             m_objects.emplace().pods = list[u"items"].toArray();
-            m_objects->readAt = m_site.m_clock.utc();
-            m_site.m_answeredAt = m_site.m_clock.now();
-            m_site.m_returnedAt = std::min(m_site.m_returnedAt, m_site.m_answeredAt);
-            m_site.watchPods(list[u"metadata"][u"resourceVersion"].toString());
+            m_objects->readAt = m_session.m_clock.utc();
+            m_session.m_answeredAt = m_session.m_clock.now();
+            m_session.m_returnedAt = std::min(m_session.m_returnedAt, m_session.m_answeredAt);
+            m_session.watchPods(list[u"metadata"][u"resourceVersion"].toString());
             askWorkloads();
         };
-        get(m_site.request(podsPath(m_site.m_settings.selector)), take, Need::Required);
+        get(m_session.request(podsPath(m_session.m_settings.selector)), take, Need::Required);
     }
 
     void list(bool isStateful, Need need, std::function<void()> next)
@@ -131,17 +131,17 @@ private:
             (isStateful ? m_objects->statefulSets : m_objects->deployments) = itemsIn(body);
             next();
         };
-        get(m_site.request(isStateful ? u"statefulsets"_s : u"deployments"_s, u"apis/apps/v1"_s), take, need);
+        get(m_session.request(isStateful ? u"statefulsets"_s : u"deployments"_s, u"apis/apps/v1"_s), take, need);
     }
 
-    QJsonArray workloads() const { return workloadsOf(*m_objects, m_site.m_settings.selector); }
+    QJsonArray workloads() const { return workloadsOf(*m_objects, m_session.m_settings.selector); }
 
     void askWorkloads()
     {
         if (QStringList owners = ownersOf(m_objects->pods); !owners.isEmpty())
-            m_site.m_owners = std::move(owners);
-        m_objects->formerOwners = m_site.m_owners;
-        const bool isStateful = m_site.m_owners.value(0).startsWith("statefulset/"_L1);
+            m_session.m_owners = std::move(owners);
+        m_objects->formerOwners = m_session.m_owners;
+        const bool isStateful = m_session.m_owners.value(0).startsWith("statefulset/"_L1);
         list(isStateful, Need::Wanted, [this, isStateful] {
             // A job server is a Deployment, and without pods nothing tells the workload's kind.
             if (isStateful || workloads().isEmpty())
@@ -154,10 +154,10 @@ private:
     /// A Deployment does not count its pods that are shutting down.
     void askJobServer()
     {
-        const QJsonValue spec = jobServerOf(*m_objects, m_site.m_settings).value(u"spec");
+        const QJsonValue spec = jobServerOf(*m_objects, m_session.m_settings).value(u"spec");
         if (spec[u"replicas"] != 0)
             return askOperator();
-        get(m_site.request(podsPath(selectorOf(spec[u"selector"][u"matchLabels"].toObject()))),
+        get(m_session.request(podsPath(selectorOf(spec[u"selector"][u"matchLabels"].toObject()))),
             [this](const QByteArray &body) {
                 m_objects->jobServerPods = itemsIn(body);
                 askOperator();
@@ -169,10 +169,11 @@ private:
         const QString name = ownerOf(workloads().at(0), "Mattermost"_L1);
         if (name.isEmpty())
             return finish({});
-        get(m_site.request(u"mattermosts/"_s + name, u"apis/installation.mattermost.com/v1beta1"_s),
+        get(m_session.request(u"mattermosts/"_s + name, u"apis/installation.mattermost.com/v1beta1"_s),
             [this](const QByteArray &body) {
                 m_objects->resource = QJsonDocument::fromJson(body).object();
-                get(m_site.request(u"jobs?fieldSelector=metadata.name%3Dmattermost-update-check"_s, u"apis/batch/v1"_s),
+                get(m_session.request(u"jobs?fieldSelector=metadata.name%3Dmattermost-update-check"_s,
+                                      u"apis/batch/v1"_s),
                     std::bind_front(&Round::takeJob, this));
             });
     }
@@ -182,7 +183,8 @@ private:
         m_objects->job = itemsIn(list).at(0).toObject();
         if (m_objects->job.isEmpty())
             return finish({});
-        get(m_site.request(u"pods?labelSelector=job-name%3Dmattermost-update-check"_s), [this](const QByteArray &body) {
+        get(m_session.request(u"pods?labelSelector=job-name%3Dmattermost-update-check"_s), [this](
+                                                                                               const QByteArray &body) {
             const auto madeAt = [](const QJsonValue &pod) { return pod[u"metadata"][u"creationTimestamp"].toString(); };
             for (const QJsonValue pod : itemsIn(body)) {
                 if (madeAt(pod) >= madeAt(m_objects->jobPod))
@@ -196,7 +198,7 @@ private:
                 m_objects->jobLog = QString::fromUtf8(log);
                 finish({});
             };
-            get(m_site.request(u"pods/%1/log?container=%2&tailLines=8"_s.arg(name, container)), takeLog,
+            get(m_session.request(u"pods/%1/log?container=%2&tailLines=8"_s.arg(name, container)), takeLog,
                 Need::Optional);
         });
     }
@@ -204,30 +206,31 @@ private:
     void finish(std::optional<Error> trouble)
     {
         m_trouble = std::move(trouble ? trouble : m_gap);
-        m_end->startAt(m_site.m_clock.now());
+        m_end->startAt(m_session.m_clock.now());
     }
 
     void deliver()
     {
         m_calls.clear();
-        QJsonObject answer = m_objects ? summaryOf(*m_objects, m_site.m_settings) : QJsonObject();
+        QJsonObject answer = m_objects ? summaryOf(*m_objects, m_session.m_settings) : QJsonObject();
         if (m_trouble) {
             answer.insert(u"trouble", m_trouble->code);
             answer.insert(u"message", m_trouble->message);
-            m_site.m_needsLogin = m_trouble->code == "login"_L1;
+            m_session.m_needsLogin = m_trouble->code == "login"_L1;
             if (!m_objects)
-                m_site.m_returnedAt = TimePoint::max();
+                m_session.m_returnedAt = TimePoint::max();
         }
-        if (m_site.m_pace.wantsEarlyRound(answer, m_site.m_clock.now()))
-            m_site.announce(1500ms);
+        if (m_session.m_recheck.wantsEarlyRound(answer, m_session.m_clock.now()))
+            m_session.announce(1500ms);
         m_result.answer = QJsonDocument(answer).toJson(QJsonDocument::Compact);
         m_result.answerSize = m_result.answer.size();
-        m_result.total = std::chrono::duration_cast<std::chrono::microseconds>(m_site.m_clock.now() - m_result.sentAt);
+        m_result.total =
+            std::chrono::duration_cast<std::chrono::microseconds>(m_session.m_clock.now() - m_result.sentAt);
         if (const Finished finished = std::exchange(m_finished, nullptr))
             finished(std::exchange(m_result, {})); // the owner may destroy this object here
     }
 
-    Site &m_site; ///< kept alive by the request
+    ApiSession &m_session; ///< kept alive by the request
     TcpRequest m_request;
     Finished m_finished;
     std::unique_ptr<Timer> m_end;
@@ -238,7 +241,7 @@ private:
     TcpResult m_result;
 };
 
-Site::Site(Clock &clock, HttpClient &http, const ClusterFile &file)
+ApiSession::ApiSession(Clock &clock, HttpClient &http, const ClusterFile &file)
     : m_clock(clock),
       m_http(http),
       m_settings(*file.kubernetes),
@@ -259,7 +262,7 @@ Site::Site(Clock &clock, HttpClient &http, const ClusterFile &file)
     m_settings.port = podUrl(file, u"pod"_s).port();
 }
 
-void Site::allow(const QString &server)
+void ApiSession::allow(const QString &server)
 {
     if (std::exchange(m_server, server) == server)
         return;
@@ -267,7 +270,7 @@ void Site::allow(const QString &server)
     announce(100ms);
 }
 
-std::optional<Error> Site::launch()
+std::optional<Error> ApiSession::launch()
 {
     if (m_kubectl && !m_kubectl->failure() && !std::exchange(m_needsLogin, false))
         return {};
@@ -286,7 +289,7 @@ std::optional<Error> Site::launch()
     return {};
 }
 
-HttpRequest Site::request(const QString &path, const QString &group) const
+HttpRequest ApiSession::request(const QString &path, const QString &group) const
 {
     HttpRequest made;
     made.url =
@@ -297,21 +300,21 @@ HttpRequest Site::request(const QString &path, const QString &group) const
     return made;
 }
 
-const Error *Site::denial(const QString &path)
+const Error *ApiSession::denial(const QString &path)
 {
     std::erase_if(m_denials, [this](const auto &entry) { return entry.second.second <= m_clock.now(); });
     const auto found = m_denials.find(path);
     return found == m_denials.end() ? nullptr : &found->second.first;
 }
 
-void Site::noteDenial(const QString &path, const HttpResult &result)
+void ApiSession::noteDenial(const QString &path, const HttpResult &result)
 {
     if (result.status == 403)
         m_denials.insert_or_assign(path, std::pair(troubleIn(result), m_clock.now() + Gateway::DenialPause));
 }
 
 /// What changed is not read here: any event leads to a new list, so that there is one way to the truth.
-void Site::watchPods(const QString &version)
+void ApiSession::watchPods(const QString &version)
 {
     if (m_watch || !m_hasNews || denial(u"watch"_s))
         return;
@@ -330,18 +333,18 @@ void Site::watchPods(const QString &version)
     });
 }
 
-void Site::announce(Milliseconds delay)
+void ApiSession::announce(Milliseconds delay)
 {
     if (!m_news->isActive() || m_clock.now() + delay < m_newsAt)
         m_news->startAt(m_newsAt = m_clock.now() + delay);
 }
 
-std::unique_ptr<TcpConnect> Site::exchange(Clock &, const TcpRequest &request, TcpConnect::Finished finished)
+std::unique_ptr<TcpConnect> ApiSession::exchange(Clock &, const TcpRequest &request, TcpConnect::Finished finished)
 {
     return std::make_unique<Round>(*this, request, std::move(finished));
 }
 
-QString Site::shellCommand(const TcpRequest &) const
+QString ApiSession::shellCommand(const TcpRequest &) const
 {
     return shellLine({u"kubectl"_s, u"--context"_s, m_settings.context, u"-n"_s, m_settings.space, u"get"_s, u"pods"_s,
                       u"-l"_s, m_settings.selector});

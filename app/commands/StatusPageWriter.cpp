@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "commands/PageKeeper.h"
+#include "commands/StatusPageWriter.h"
 
 #include "incidents/IncidentTracker.h"
 #include "platform/BackgroundTask.h"
@@ -27,7 +27,8 @@ static void removeAbandonedDrafts(const QString &page)
     }
 }
 
-PageKeeper::PageKeeper(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain)
+StatusPageWriter::StatusPageWriter(Clock &clock, QString path, QString history,
+                                   std::function<void(const QString &)> complain)
     : m_clock(clock),
       m_path(std::move(path)),
       m_history(std::move(history)),
@@ -36,14 +37,14 @@ PageKeeper::PageKeeper(Clock &clock, QString path, QString history, std::functio
       m_timer(clock.makeTimer([this] { write(); }))
 {}
 
-Result<void> PageKeeper::prepare(const QString &path)
+Result<void> StatusPageWriter::prepare(const QString &path)
 {
     if (const Result<void> allowed = checkSavable(path); !allowed)
         return Error{u"file.unwritable"_s, u"cannot write %1: %2"_s.arg(path, allowed.error().message)};
     return {};
 }
 
-void PageKeeper::take(const ClusterStatePtr &state, const IncidentTracker &tracker)
+void StatusPageWriter::take(const ClusterStatePtr &state, const IncidentTracker &tracker)
 {
     if (state->isFirstSweep && !m_state)
         return;
@@ -62,7 +63,7 @@ void PageKeeper::take(const ClusterStatePtr &state, const IncidentTracker &track
         write();
 }
 
-void PageKeeper::write()
+void StatusPageWriter::write()
 {
     m_timer->startAt(m_clock.now() + std::clamp(m_state->file->interval, Milliseconds(1000), Milliseconds(15'000)));
     m_isOutdated = m_writing.isRunning();

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/rules/WayOfUsers.h"
+#include "health/rules/UserPath.h"
 
 #include "cluster/Roles.h"
 #include "health/catalogue/Sources.h"
@@ -68,7 +68,7 @@ bool isBehindDeadEnd(const TargetFacts &node)
     return last && (last->status == 502 || last->status == 504);
 }
 
-void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings)
+void judgeUserPath(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings)
 {
     // The last figures of a node that users have left harm nobody.
     std::erase_if(findings.proposed, [&](const ProposedFinding &each) {

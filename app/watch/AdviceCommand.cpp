@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/StepReading.h"
+#include "watch/AdviceCommand.h"
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-std::optional<StepReading> StepReading::of(const ClusterFile &file, const Step &step)
+std::optional<AdviceCommand> AdviceCommand::of(const ClusterFile &file, const Step &step)
 {
     const auto node = std::ranges::find(file.nodes, step.host, &Node::name);
     if (node == file.nodes.end())
@@ -22,13 +22,13 @@ std::optional<StepReading> StepReading::of(const ClusterFile &file, const Step &
                                                                                       : QString();
     for (const std::vector<HostCommand> &list : {hostCommands(host), tailCommands(host)}) {
         if (const auto found = std::ranges::find(list, wanted, &HostCommand::name); found != list.end())
-            return StepReading{host, *found};
+            return AdviceCommand{host, *found};
     }
     return std::nullopt;
 }
 
-void StepReading::run(HostAccess &access, const std::shared_ptr<const Redaction> &redaction, QObject *owner,
-                      const std::function<void(const QString &)> &done) const
+void AdviceCommand::run(HostAccess &access, const std::shared_ptr<const Redaction> &redaction, QObject *owner,
+                        const std::function<void(const QString &)> &done) const
 {
     HostCollection *collection = access.collect(machine, {command.name}).release();
     collection->setParent(owner);

@@ -9,13 +9,13 @@
 namespace rollcall {
 
 /// The command of the fixed read-only list that answers a step of advice. The step's own text is never run.
-struct StepReading
+struct AdviceCommand
 {
     HostMachine machine;
     HostCommand command;
 
     /// Absent if the node has no ssh login, or the list has no such command.
-    static std::optional<StepReading> of(const ClusterFile &file, const Step &step);
+    static std::optional<AdviceCommand> of(const ClusterFile &file, const Step &step);
 
     /// `done` gets the command and the end of its output, without secrets. Deleting `owner` cancels it.
     void run(HostAccess &access, const std::shared_ptr<const Redaction> &redaction, QObject *owner,

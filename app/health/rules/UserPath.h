@@ -12,7 +12,7 @@ bool isAcceptingInSilence(const Reachability &reachability);
 /// Whether only a web server in front of the node answers, and says that the node does not.
 bool isBehindDeadEnd(const TargetFacts &node);
 
-/// Weighs the findings by whose way they lie on: that of users, or only that of this computer.
-void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings);
+/// Weighs the findings by whose path they lie on: that of users, or only that of this computer.
+void judgeUserPath(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings);
 
 } // namespace rollcall
