@@ -42,13 +42,22 @@ def sections():
     return {text.partition('\n')[0]: text for text in PAGE.read_text().split('\n## ')[1:]}
 
 
+def names_in(text):
+    return set(re.findall('`([^`]+)`', re.sub('```.*?```', '', text, flags=re.S)))
+
+
 def undescribed(title, values):
-    """A section describes the keys that it names outside its example, and those of the sections that it links to."""
+    """A section describes the keys that it names outside its example, and those of the sections that it links to.
+    The keys of a list that has a subsection of its own must be in that."""
     every = sections()
     linked = [text for other, text in every.items()
               if f'(#{re.sub("[^a-z -]", "", other.lower()).replace(" ", "-")})' in every[title]]
-    named = set(re.findall('`([^`]+)`', re.sub('```.*?```', '', '\n'.join([every[title], *linked]), flags=re.S)))
-    return sorted({path for path, _ in keys_of(values) if path.rpartition('.')[2] not in named})
+    whole, *inner = every[title].split('\n### ')
+    named = {text.partition('\n')[0].lower(): names_in(text) for text in inner}
+    top = names_in(whole if inner else '\n'.join([whole, *linked]))
+    anywhere = names_in('\n'.join([every[title], *linked]))
+    return sorted({path for path, _ in keys_of(values) for parent, _, key in [path.rpartition('.')]
+                   if key not in (named.get(parent, anywhere) if parent else top)})
 
 
 def released(title):
@@ -79,9 +88,15 @@ def output_faults(line, values):
             yield f'report.md, {title}: the example has {path}, which was not printed like that'
 
 
-def released_faults():
-    for title in sections():
+def key_faults():
+    """What needs no run: all that the releases printed is described, and no table has a key that the code lacks."""
+    if not released('Check'):
+        yield 'report.md: the output of the releases was not found'
+    literals = {word for path in ROOT.glob('app/**/*.cpp') for word in re.findall(r'"(\w+)"', path.read_text())}
+    for title, text in sections().items():
         yield from (f'report.md, {title}: does not describe {key}' for key in undescribed(title, released(title)))
+        keys = names_in(' '.join(re.findall(r'^\|[^|]*', text, re.M)))
+        yield from (f'report.md, {title}: the program has no {key}' for key in sorted(keys - literals))
 
 
 def abridged(value, leave_out):

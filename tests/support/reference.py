@@ -67,22 +67,27 @@ def option_faults(usages):
     yield from compare('commands.md, procedures', spans(section(text, 'guide').partition('|')[0]), set(procedures))
 
 
-def key_faults(schema):
+def cluster_key_faults(schema):
+    """An object without a section of its own is described in the cluster's table."""
     text = page('cluster-file-reference.md')
+    titles = {'node': 'Nodes', 'rules': 'Rules', 'install': 'Installation', 'kubernetes': 'Kubernetes',
+              'database': 'Database', 'databaseServer': 'Database', 'proxy': 'Proxy', 'accessLog': 'Proxy',
+              'canary': 'Canary', 'canarySearch': 'Canary', 'probe': 'Probes'}
+    keys = {}
     for kind, definition in schema.items():
-        for form in [definition, *definition.get('anyOf', [])]:
-            for key in form.get('properties', {}).keys() - spans(text) if kind != 'secretReference' else []:
-                yield f'cluster-file-reference.md: does not describe {kind}.{key}'
-    for title, kinds in {'Cluster': ['cluster'], 'Nodes': ['node'], 'Rules': ['rules'], 'Installation': ['install'],
-                         'Database': ['database', 'databaseServer']}.items():
-        for key in column(section(text, title)).difference(*(schema[kind]['properties'] for kind in kinds)):
+        for form in [definition, *definition.get('anyOf', [])] if kind != 'secretReference' else []:
+            keys.setdefault(titles.get(kind, 'Cluster'), set()).update(form.get('properties', {}))
+    for title, own in keys.items():
+        described = section(text, title)
+        yield from (f'cluster-file-reference.md, {title}: does not describe {key}' for key in own - spans(described))
+        for key in column(described) - own if '\n| key' in described else []:
             yield f'cluster-file-reference.md, {title}: the program has no {key}'
 
 
 def list_faults(usages, schema):
     """The codes of findings and their severities are compared in tests/unit/health."""
     yield from option_faults(usages)
-    yield from key_faults(schema)
+    yield from cluster_key_faults(schema)
     for code, since in re.findall(r'^\| `(\w+\.\w+)`(?: \(([\d.]+)\))? \|', page('findings.md'), re.M):
         first = first_release(lambda old: code in (old / 'codes.txt').read_text().split())
         if (since or '0.1') != first:
