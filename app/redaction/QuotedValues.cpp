@@ -77,6 +77,22 @@ qsizetype endOfQuotedValue(QByteArrayView line, qsizetype open)
     return last < 0 ? at : last;
 }
 
+/// Whether the quote ends the JSON string that holds the error. A value may begin with the same punctuation.
+bool closesString(QByteArrayView line, qsizetype quote)
+{
+    const qsizetype next = endOfSpaces(line, quote + 1);
+    if (next == line.size() || !QByteArrayView(",:]}").contains(line[next]))
+        return next == line.size();
+    const qsizetype escapes = backslashesAt(line, quote);
+    for (qsizetype at = quote; (at = line.first(at).lastIndexOf(line[quote])) >= 0;) {
+        if (backslashesAt(line, at) == escapes) {
+            const QByteArrayView before = line.first(at - escapes).trimmed();
+            return before.isEmpty() || QByteArrayView(":,[{>").contains(before.back());
+        }
+    }
+    return false;
+}
+
 /// Empty if the error that begins here quotes none.
 TextRange valueOfError(QByteArrayView line, qsizetype at)
 {
@@ -86,9 +102,8 @@ TextRange valueOfError(QByteArrayView line, qsizetype at)
         if (line[at] != '"' && (line[at] != '\'' || !(isAtOnce || hasEnding(line.first(at), " value: "))))
             continue;
         const qsizetype blank = at - backslashesAt(line, at) - 1;
-        const qsizetype next = endOfSpaces(line, at + 1);
-        if (charIn(line, blank) != ' ' || next == line.size() || QByteArrayView(",:]}").contains(line[next]))
-            break; // it closes the string that holds the error
+        if (charIn(line, blank) != ' ' || closesString(line, at))
+            break;
         if (isAtOnce || !announcesName(line.first(blank)))
             return {at + 1, std::max(at + 1, endOfQuotedValue(line, at))};
         at = line.indexOf('"', at + 1);
@@ -154,8 +169,10 @@ void findQuotedValues(QByteArrayView line, std::vector<TextRange> &found)
         }
     }
     if (const auto lead = qsizetype(text.find("JSON data, line ")); lead >= 0) { // PostgreSQL repeats it without quotes
-        const qsizetype begin = endOfSpaces(line, endOf(Digit, line, lead + 16) + 1);
-        found.push_back({std::min(begin, line.size()), endOfExcerpt(line, lead, begin)});
+        const qsizetype colon = endOf(Digit, line, lead + 16);
+        const qsizetype begin = endOfSpaces(line, charIn(line, colon) == ':' ? colon + 1 : colon);
+        if (const qsizetype end = endOfExcerpt(line, lead, begin); begin < end)
+            found.push_back({begin, end});
     }
     for (qsizetype at = 0; (at = line.indexOf('+', at)) >= 0; ++at) {
         if (const TextRange number = phoneNumberAt(line, at); number.begin < number.end)
