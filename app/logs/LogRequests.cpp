@@ -35,7 +35,9 @@ void LogRequests::take(std::size_t row)
         m_successes[entry.file].markAsCertain();
     else
         m_successes[entry.file].add(entry.status);
-    if (entry.route == LogRoute::Incidental)
+    const bool mayBeOfProxy = entry.level == LogLine::Level::Unknown || entry.status >= 500;
+    const bool isExcused = mayBeOfProxy && m_everyday[entry.file].excuses(entry.status, entry.at);
+    if (isExcused || entry.route == LogRoute::Incidental)
         return;
     ++m_count;
     if (isSuccess && entry.status != 301) {

@@ -24,7 +24,9 @@ public:
         bool isOfClients = false; ///< others are served
     };
 
-    explicit LogRequests(const LogIndex &index) : m_index(&index), m_successes(std::size_t(index.files.size())) {}
+    explicit LogRequests(const LogIndex &index)
+        : m_index(&index), m_successes(std::size_t(index.files.size())), m_everyday(m_successes.size())
+    {}
 
     /// An entry with a status.
     void take(std::size_t row);
@@ -62,6 +64,7 @@ private:
 
     const LogIndex *m_index;
     std::vector<LoggedSuccesses> m_successes; ///< by file
+    std::vector<EverydayErrors> m_everyday;   ///< by file
     std::unordered_map<quint16, Outcomes> m_routes;
     std::map<quint16, Outcomes> m_nodes;
     Outcomes m_all;

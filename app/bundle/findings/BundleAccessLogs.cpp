@@ -131,13 +131,15 @@ AccessJudgement judgeAccessLogs(const BundleContent &content, const BundleFacts 
         // Rotated files continue each other. Those that overlap are of different proxies.
         AccessTally tally;
         RunsOfErrors runs;
+        EverydayErrors everyday;
         std::map<qint64, QString, std::greater<>> paths{{0, log->second}};
         qint64 end = 0;
         for (; log != facts.accessLogs.end() && log->first >= end - 5000; ++log) {
             paths.insert(*log);
             LogSplitter splitter = requestSplitter([&](const AccessEntry &entry) {
                 end = std::max(end, entry.at);
-                tally.add(entry);
+                if (!everyday.excuses(entry.status, entry.at))
+                    tally.add(entry);
                 runs.add(entry);
             });
             const auto device = content.open(log->second);
@@ -156,6 +158,11 @@ AccessJudgement judgeAccessLogs(const BundleContent &content, const BundleFacts 
                 {{"file", pathAt(end)}});
             continue;
         }
+        if (everyday.areAllThatIsLeft())
+            notes << facts.phrases().say(
+                {QT_TRANSLATE_NOOP("Wording", "{file} has no successes after {time} UTC, while its usual errors go on, "
+                                              "so it may hold only errors from then on")},
+                {{"file", pathAt(end)}, {"time", reportTime(logtime::utcOf(everyday.lastSuccess()))}});
         for (const AccessEpisode &episode : judgeAccessLog(tally.take()))
             all.push_back(judgedEpisode(episode, pathAt(episode.from), end));
     }

@@ -5,6 +5,8 @@
 #include "logs/access/AccessEntry.h"
 
 #include <deque>
+#include <map>
+#include <vector>
 
 namespace rollcall {
 
@@ -26,6 +28,32 @@ private:
     static constexpr int Enough = 5;
 
     qint64 m_requests = 0, m_successes = 0;
+};
+
+/// When a filter is switched on, the successes stop and the everyday errors go on at their pace. In an outage, the
+/// errors multiply or are of another kind.
+class EverydayErrors
+{
+public:
+    /// Whether successes have stopped and this is such an error, which then says nothing of the service.
+    bool excuses(int status, qint64 at);
+    /// Whether the log has held little else for a while.
+    bool areAllThatIsLeft() const { return m_excused >= 10 && 2 * m_excused > m_sinceSuccess; }
+    qint64 lastSuccess() const { return m_lastSuccess; }
+
+private:
+    struct Pace
+    {
+        qint64 usual = 0;  ///< how many came between successes
+        double excess = 0; ///< recent ones beyond that pace
+        qint64 at = 0;
+    };
+
+    std::map<int, Pace> m_paces; ///< by status
+    std::vector<int> m_latest;   ///< the first statuses since the last success
+    qint64 m_successes = 0, m_lastSuccess = 0;
+    qint64 m_busyTime = 0; ///< in which those successes came
+    qint64 m_sinceSuccess = 0, m_excused = 0;
 };
 
 /// Many proxies are set to log only errors. Without successes to compare them with, refusals say nothing, and server

@@ -21,9 +21,12 @@ AccessFollower::Reading AccessFollower::take(const LogGrowth &growth, qint64 now
             entry.at = std::min(entry.at + shift, now);
             m_reading.newest = std::max(m_reading.newest, entry.at);
             m_isFiltered = m_isFiltered && entry.status / 100 != 2;
+            const bool isExcused = m_everyday.excuses(entry.status, entry.at);
+            if (m_run.hasProvedComplete() && m_everyday.areAllThatIsLeft())
+                m_run = {};
             if (!m_run.hasProvedComplete())
                 m_run.add(entry);
-            const bool counts = !m_isFiltered && (!m_run.hasOnlyErrors() || !ErrorRun::isAnswer(entry));
+            const bool counts = !m_isFiltered && !isExcused && (!m_run.hasOnlyErrors() || !ErrorRun::isAnswer(entry));
             if (counts && (m_readAt != 0 || entry.at >= now - Recent))
                 sink(entry);
         };

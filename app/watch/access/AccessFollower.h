@@ -50,6 +50,7 @@ private:
     AccessParser m_parser;
     bool m_isFiltered;
     ErrorRun m_run;
+    EverydayErrors m_everyday;
     LogCursor m_cursor;
     QByteArray m_halfLine;
     std::pair<qint64, QByteArray> m_newestStamp; ///< the text has the digits beyond milliseconds

@@ -79,6 +79,26 @@ TEST_F(HealthyLogs, ALogOfErrorsAloneIsNoOutage)
     EXPECT_THAT(judged(), testing::MatchesRegex("0 .*may hold only errors.*"));
 }
 
+TEST_F(HealthyLogs, NorIsAFilterThatIsSwitchedOnHalfway)
+{
+    add(post, 201, {0, 1, 1500, 40});
+    addOrdinaryErrors();
+    add(u"GET /api/v4/users/me"_s, 500, {30, 100, 35, 40});
+    EXPECT_THAT(judged(), testing::MatchesRegex(". .*no successes after 2026-11-03 09:24:59 UTC.*"));
+    EXPECT_THAT(judged(), testing::Not(testing::ContainsRegex("^2|Not working")));
+    add(post, 403, {3500, 1, 300, 40});
+    EXPECT_THAT(judged(), testing::MatchesRegex("2 (Not working|Still failing) when collected.*"));
+}
+
+TEST_F(HealthyLogs, AnEverydayErrorThatMultipliesIsAnOutage)
+{
+    add(post, 201, {0, 1, 3500, 40});
+    addOrdinaryErrors();
+    add(post, 403, {3500, 1, 300, 40});
+    EXPECT_THAT(judged(), testing::MatchesRegex("2 (Not working|Still failing) when collected.*"));
+    EXPECT_THAT(judged(), testing::Not(testing::HasSubstr("only errors")));
+}
+
 TEST_F(HealthyLogs, ItsRunsOfServerErrorsStillCount)
 {
     addOrdinaryErrors();
