@@ -20655,6 +20655,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
         <translation>Benutzer können betroffen sein: {failed} der letzten {count} Anfragen schlugen fehl.</translation>
     </message>
+    <message>
+        <source>a load average of {load} per processor</source>
+        <translation>eine mittlere Last von {load} je Prozessor</translation>
+    </message>
+    <message>
+        <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
+        <translation>{file} enthält nach {time} UTC keine erfolgreichen Anfragen mehr, wohl aber die üblichen Fehler; womöglich werden seitdem nur Fehler protokolliert</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -20655,6 +20655,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
         <translation>Puede haber usuarios afectados: fallaron {failed} de las últimas {count} solicitudes.</translation>
     </message>
+    <message>
+        <source>a load average of {load} per processor</source>
+        <translation>una carga media de {load} por procesador</translation>
+    </message>
+    <message>
+        <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
+        <translation>{file} no contiene solicitudes correctas después de {time} UTC, pero sí los errores habituales, así que quizá solo registre errores desde entonces</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

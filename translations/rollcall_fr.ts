@@ -20655,6 +20655,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
         <translation>Des utilisateurs peuvent être touchés : {failed} des {count} dernières requêtes ont échoué.</translation>
     </message>
+    <message>
+        <source>a load average of {load} per processor</source>
+        <translation>une charge moyenne de {load} par processeur</translation>
+    </message>
+    <message>
+        <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
+        <translation>{file} ne contient plus de requête réussie après {time} UTC alors que les erreurs habituelles continuent&#xa0;; il se peut que seules les erreurs soient journalisées depuis</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

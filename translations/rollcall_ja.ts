@@ -15312,7 +15312,7 @@ No output: nothing since the last boot points to memory.</source>
     </message>
     <message>
         <source>{version} (recommended)</source>
-        <translation>{version}（推奨）</translation>
+        <translation>{version} (推奨)</translation>
     </message>
     <message>
         <source>Rollcall cannot read the database, so see in the logs whether a migration runs.</source>
@@ -20421,6 +20421,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
         <translation>ユーザーに影響が出ている可能性があります。直近 {count} 件のリクエストのうち {failed} 件が失敗しました。</translation>
+    </message>
+    <message>
+        <source>a load average of {load} per processor</source>
+        <translation>プロセッサーあたりのロードアベレージ {load}</translation>
+    </message>
+    <message>
+        <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
+        <translation>{file} には {time} UTC 以降、成功したリクエストがなく、通常のエラーだけが続いています。それ以降はエラーのみを記録している可能性があります</translation>
     </message>
 </context>
 <context>

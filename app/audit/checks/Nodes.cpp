@@ -228,6 +228,7 @@ struct Share
 {
     const char *name;
     double part; ///< of the capacity; above 1 it does not suffice
+    bool isLoadAverage = false;
 };
 
 std::vector<Share> sharesWithoutOne(const AuditInput &input, const std::vector<const TargetState *> &live)
@@ -270,8 +271,11 @@ std::vector<Share> sharesWithoutOne(const AuditInput &input, const std::vector<c
             QT_TRANSLATE_NOOP("Wording", "processors"),
             [](const TargetState &node) { return node.facts.traffic ? node.facts.traffic->cores() : std::nullopt; },
             ofSeries(u"cpu_cores"_s));
-    if (shares.empty())
+    if (shares.empty()) {
         add(QT_TRANSLATE_NOOP("Wording", "processors"), host(&HostFacts::load), host(&HostFacts::processors));
+        if (!shares.empty())
+            shares.back().isLoadAverage = true;
+    }
     add(QT_TRANSLATE_NOOP("Wording", "database connections"), ofSeries(u"go_sql_in_use_connections"_s),
         ofSeries(u"go_sql_max_open_connections"_s));
     add(QT_TRANSLATE_NOOP("Wording", "open files"), ofSeries(u"open_fds"_s), ofSeries(u"max_fds"_s));
@@ -326,8 +330,11 @@ Verdict NodeChecks::capacityOf(const AuditInput &input, const std::vector<const 
         if (share.part <= High)
             continue;
         result = std::max(result, share.part > 1 ? Grade::Fail : Grade::Warn);
-        high.append(phrases.say({QT_TR_NOOP("{what} at {part}")},
-                                {{"what", phrases.text({share.name})}, {"part", phrases.percent(share.part)}}));
+        high.append(share.isLoadAverage
+                        ? phrases.say({QT_TR_NOOP("a load average of {load} per processor")},
+                                      {{"load", phrases.figure(share.part, 1)}})
+                        : phrases.say({QT_TR_NOOP("{what} at {part}")},
+                                      {{"what", phrases.text({share.name})}, {"part", phrases.percent(share.part)}}));
     }
     const QJsonObject all{{u"withoutOne"_s, evidence}};
     if (result != Grade::Pass)

@@ -358,6 +358,7 @@ TEST(Audit, TheServersOwnCpuTimeCountsBeforeTheLoadOfItsHost)
         return *std::ranges::find(checks, u"nodes.capacity"_s, &Check::id);
     };
     EXPECT_EQ(capacityAfter(2).result, Fail) << "a single check";
+    EXPECT_THAT(capacityAfter(2).message.toStdString(), testing::HasSubstr("a load average of 12.1 per processor"));
     const Check check = capacityAfter(600);
     EXPECT_EQ(check.result, Check::Result::Pass);
     EXPECT_DOUBLE_EQ(check.evidence[u"withoutOne"][u"processors"].toDouble(), 0.6);
