@@ -99,14 +99,17 @@ void ReleasesCommand::take(const QString &product, const Result<std::vector<Rele
         m_news.emplace_back(product, news.value());
     const bool hasNext =
         !m_wish.products.isEmpty() && (servesAll || (!news && news.error().code == ReleaseFeed::OtherProduct));
-    if (!news && servesAll && (hasNext || !m_news.empty()))
-        complain(m_terminal.errors,
-                 u"%1's releases were not updated: %2"_s.arg(profileOf(product).displayName, news.error().message));
+    Error failure = news ? Error() : news.error();
+    if (!news && servesAll) {
+        failure.message = u"%1's releases were not updated: %2"_s.arg(profileOf(product).displayName, failure.message);
+        if (hasNext || !m_news.empty())
+            complain(m_terminal.errors, failure.message);
+    }
     m_hasFirstFailed = m_hasFirstFailed || (!news && servesAll && hasNext);
     if (hasNext)
         QTimer::singleShot(0, this, &ReleasesCommand::updateNext); // deferred, because it replaces the caller
     else
-        finish(m_news.empty() ? Result<QString>(news.error()) : m_news.front().first);
+        finish(m_news.empty() ? Result<QString>(failure) : m_news.front().first);
 }
 
 void ReleasesCommand::print(const UpgradeData &data) const

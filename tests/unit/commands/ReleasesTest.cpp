@@ -79,6 +79,12 @@ TEST_F(Releases, OneFeedsFailureDoesNotStopTheOther)
     ASSERT_TRUE(QFile::remove(mirror.filePath(u"mattermost"_s)));
     EXPECT_EQ(update(u"{product}"_s), "3 gitlab: gitlab");
     EXPECT_THAT(errors.toStdString(), testing::HasSubstr("Mattermost's releases were not updated"));
+
+    ASSERT_TRUE(QFile::remove(mirror.filePath(u"gitlab"_s)));
+    EXPECT_EQ(update(u"{product}"_s), "3 : ");
+    EXPECT_THAT(
+        errors.toStdString(),
+        testing::ContainsRegex("Mattermost's releases were not.*GitLab's releases were not.*nothing was changed"));
 }
 
 } // namespace
