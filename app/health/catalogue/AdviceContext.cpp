@@ -22,6 +22,7 @@
 #include "health/tracking/ApiTraffic.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <algorithm>
 #include <array>
 
@@ -32,6 +33,17 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The host that is connected to: from `connectTo` if set, otherwise from the url.
+/// Prints 124 for dropped packets. A slow look-up would time out just the same, so a name is resolved first.
+QString portTest(const QString &placeholder, const QString &host, const QString &port)
+{
+    const QString test = u"bash -c '</dev/tcp/$0/$1' %1 %2; echo $?"_s.arg(placeholder, port);
+    static const QRegularExpression Address(uR"(\A[\d.]+\z|:)"_s);
+    return host.contains(Address)
+               ? u"timeout 3 "_s + test
+               : u"timeout 2 getent ahosts %1 >/dev/null && { timeout 5 %2; } || echo DNS problem"_s.arg(placeholder,
+                                                                                                         test);
+}
+
 QString hostOf(const TargetSettings &settings)
 {
     const qsizetype colon = settings.connectTo.lastIndexOf(u':');
@@ -301,7 +313,7 @@ QString AdviceContext::value(QStringView name) const
     if (name == u"publicHost")
         return file.hasProxy() ? file.publicUrl.host() : hostOf(m_node);
     if (name == u"publicPort")
-        return QString::number(file.hasProxy() ? file.publicUrl.port(443) : portOf(m_node));
+        return QString::number(file.hasProxy() ? httpPortOf(file.publicUrl) : portOf(m_node));
     if (name == u"member") {
         const QJsonObject member = evidence().value("member"_L1).toObject();
         const QString address = member.value("address"_L1).toString();
@@ -335,7 +347,15 @@ Steps AdviceContext::byProduct(std::initializer_list<std::pair<const char *, Ste
 
 QString AdviceContext::rendered(const StepCommand &command, bool isFromAfar) const
 {
-    const auto client = [&](QStringView name) -> QString {
+    const auto shorthand = [&](QStringView name) -> QString {
+        if (name == u"tryPort")
+            return portTest(u"{host}"_s, value(u"host"), u"{port}"_s);
+        if (name == u"trySshPort")
+            return portTest(u"{host}"_s, value(u"host"), u"22"_s);
+        if (name == u"tryGossipPort")
+            return portTest(u"{host}"_s, value(u"host"), u"{gossipPort}"_s);
+        if (name == u"tryPublicPort")
+            return portTest(u"{publicHost}"_s, value(u"publicHost"), u"{publicPort}"_s);
         if (name == u"asAdmin")
             return isFromAfar ? u"PGDATABASE={dbName} "_s : u"sudo -u postgres "_s;
         if (name == u"briefly") // in the background, it could not ask for the password
@@ -346,7 +366,7 @@ QString AdviceContext::rendered(const StepCommand &command, bool isFromAfar) con
             return name == u"at" ? u""_s : u" -p {dbPort}"_s;
         return m_node.isDatabase ? u" -h {host} -p %1 -U ADMIN"_s.arg(portOf(m_node)) : u" -h HOST -U ADMIN"_s;
     };
-    QString text = Operations::ofService(m_node.install).expanded(filled(QString::fromUtf8(command.text), client));
+    QString text = Operations::ofService(m_node.install).expanded(filled(QString::fromUtf8(command.text), shorthand));
     if (command.does == Does::ReadPodLog && profileOf(m_node.product).logsDataSource)
         text += " >pod.log && rollcall logs pod.log"_L1;
     return filledCommand(withKubectl(withDockerAsRoot(withCompose(text, m_node.install)), *m_phrases.file()),

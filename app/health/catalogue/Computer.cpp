@@ -94,7 +94,7 @@ public:
          {"ip route get {host}", Does::AskNode}},
         {QT_TR_NOOP("If the route is normal, try the public address.\n0: only the nodes' network is cut off; anything "
                     "else: this computer has no network."),
-         "timeout 3 bash -c '</dev/tcp/$0/$1' {publicHost} {publicPort}; echo $?"},
+         "{tryPublicPort}"},
     };
 
     static constexpr StepText container[] = {

@@ -193,7 +193,7 @@ public:
         {QT_TR_NOOP("Try the port from here.\n0: it is open, and a busy pooler may be keeping Rollcall waiting; 1 or "
                     "124: allow this "
                     "computer in the server's firewall and listen_addresses, or set a jump host."),
-         {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} {port}; echo $?", Does::AskNode},
+         {"{tryPort}", Does::AskNode},
          Where::Here},
     };
     static constexpr StepText noPrimary[] = {

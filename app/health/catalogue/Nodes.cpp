@@ -127,7 +127,7 @@ public:
         SharedSteps::Stages,
         {QT_TR_NOOP("If packets are lost, ask the machine from {peer}.\n0: a firewall blocks port {port}; 124: the "
                     "machine is off or cut off, so use its hypervisor or console."),
-         {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} 22; echo $?", Does::AskNode, Look::Machine},
+         {"{trySshPort}", Does::AskNode, Look::Machine},
          Where::Peer,
          {docs::Availability, "Red server status"}},
         {QT_TR_NOOP("If the process hangs, take the node out of the proxy, which goes on sending to it, and restart "
@@ -140,7 +140,7 @@ public:
     static constexpr StepText allSilent[] = {
         {QT_TR_NOOP("No node answers, so check the network first.\n0: the public address answers, and only the nodes' "
                     "network is cut off; anything else: this computer's network or VPN is down."),
-         "timeout 3 bash -c '</dev/tcp/$0/$1' {publicHost} {publicPort}; echo $?"},
+         "{tryPublicPort}"},
         SharedSteps::Local,
     };
     static constexpr StepText noRoute[] = {

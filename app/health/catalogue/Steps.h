@@ -124,7 +124,7 @@ public:
     static constexpr StepText GossipFromPeer{
         QT_TR_NOOP(
             "Try the gossip port from {peer}.\n0: it is open; 1: refused or no route; 124: a firewall drops it."),
-        {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} {gossipPort}; echo $?", Does::AskNode},
+        {"{tryGossipPort}", Does::AskNode},
         Where::Peer,
         {docs::Environment, "Gossip port"}};
     static constexpr StepText Discovery{

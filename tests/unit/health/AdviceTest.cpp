@@ -168,8 +168,30 @@ TEST(Advice, GoesByTheKindOfFailure)
     EXPECT_TRUE(commandOf({{u"kind"_s, u"timeout"_s}}).endsWith(u" http://10.0.0.2:8065/api/v4/system/ping"_s));
     EXPECT_EQ(commandOf({{u"kind"_s, u"dns"_s}}), u"$ getent ahosts 10.0.0.2"_s);
     EXPECT_EQ(commandOf({{u"kind"_s, u"timeout"_s}}, {TargetId{0}, TargetId{1}, TargetId{2}, TargetId{3}}),
-              u"$ timeout 3 bash -c '</dev/tcp/$0/$1' chat.example.com 443; echo $?"_s)
+              u"$ timeout 2 getent ahosts chat.example.com >/dev/null && "
+              "{ timeout 5 bash -c '</dev/tcp/$0/$1' chat.example.com 443; echo $?; } || echo DNS problem"_s)
         << "all at once: the way there first";
+}
+
+TEST(Advice, APortTestTellsASlowNameFromAFirewall)
+{
+    const auto commandFor = [](const QString &publicUrl) {
+        ClusterFile file = test::sampleFile();
+        file.publicUrl = QUrl(publicUrl);
+        const std::vector<TargetId> all{TargetId{0}, TargetId{1}, TargetId{2}, TargetId{3}};
+        const Finding silent{Code::NodeUnreachable, Severity::Critical, all, {{u"kind"_s, u"timeout"_s}}, {}};
+        return firstOf(stepsOf(u"mattermost"_s, silent, file)).command;
+    };
+    const QTemporaryDir folder;
+    const auto printedIfHanging = [&](const QString &program) {
+        return runAlone(
+            folder.path(), {},
+            u"timeout() { [ $2 != %1 ] || return 124; }\n%2\n"_s.arg(program, commandFor(u"https://chat.example"_s)));
+    };
+    EXPECT_EQ(printedIfHanging(u"getent"_s), u"DNS problem\n"_s);
+    EXPECT_EQ(printedIfHanging(u"bash"_s), u"124\n"_s);
+    EXPECT_EQ(printedIfHanging(u"nothing"_s), u"0\n"_s);
+    EXPECT_EQ(commandFor(u"http://192.0.2.1"_s), u"timeout 3 bash -c '</dev/tcp/$0/$1' 192.0.2.1 80; echo $?"_s);
 }
 
 TEST(Advice, ADatabaseThatOnlyOneNodeMissesIsAboutThatNode)
