@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ChannelAccess.h"
 #include "base/PlainText.h"
+#include "base/Url.h"
 #include "cluster/ExtraSettings.h"
 #include "trust/ChannelAgreements.h"
 
@@ -27,10 +28,9 @@ bool ChannelAccess::hasUsableUrl() const
 
 bool ChannelAccess::isOn(const ClusterFile &file) const
 {
-    const auto portOf = [](const QUrl &some) { return some.port(some.scheme().endsWith(u's') ? 443 : 80); };
     const QUrl own(QString::fromUtf8(url.reveal()));
     const auto isSame = [&](const QUrl &other) {
-        return !own.host().isEmpty() && other.host() == own.host() && portOf(other) == portOf(own);
+        return !own.host().isEmpty() && other.host() == own.host() && httpPortOf(other) == httpPortOf(own);
     };
     return isSame(file.publicUrl) || std::ranges::any_of(file.nodes, isSame, &Node::url);
 }

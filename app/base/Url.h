@@ -6,10 +6,10 @@
 
 namespace rollcall {
 
-/// The port of an HTTP or HTTPS address, also where it names none.
+/// The port of an HTTP or WebSocket address, also where it names none.
 inline int httpPortOf(const QUrl &url)
 {
-    return url.port(url.scheme() == u"https" ? 443 : 80);
+    return url.port(url.scheme() == u"https" || url.scheme() == u"wss" ? 443 : 80);
 }
 
 } // namespace rollcall

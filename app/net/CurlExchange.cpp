@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/CurlExchange.h"
 
+#include "base/Url.h"
 #include "net/Certificates.h"
 #include "net/ProxySocket.h"
 #include "platform/LocalAddress.h"
@@ -177,7 +178,8 @@ QString CurlExchange::setTarget(const HttpRequest &request)
     }
     set(CURLOPT_URL, m_url.constData());
 
-    m_where = url.host() + u':' + QString::number(url.port(m_isTls ? 443 : 80));
+    const int urlPort = request.mail ? url.port(scheme == "smtps"_L1 ? 465 : 25) : httpPortOf(url);
+    m_where = url.host() + u':' + QString::number(urlPort);
     if (!request.connectTo.isEmpty()) {
         const auto [host, port] = splitHostPort(request.connectTo);
         if (host.isEmpty() || port == 0)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Url.h"
 #include "net/HttpClient.h"
 
 namespace rollcall {
@@ -13,9 +14,8 @@ inline std::shared_ptr<const HttpRequest> redirectedRequest(const HttpRequest &a
         return nullptr;
     const QUrl &from = asked.url;
     const QUrl next = from.resolved(QUrl(result.redirectTo, QUrl::StrictMode));
-    const int standard = from.scheme() == u"https" ? 443 : 80;
     const bool isSameOrigin =
-        from.scheme() == next.scheme() && from.host() == next.host() && from.port(standard) == next.port(standard);
+        from.scheme() == next.scheme() && from.host() == next.host() && httpPortOf(from) == httpPortOf(next);
     const Milliseconds left = asked.timeout - std::chrono::duration_cast<Milliseconds>(result.timings.total);
     if (!next.isValid() || !isSameOrigin || left.count() <= 0)
         return nullptr;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/WebSocket.h"
 
+#include "base/Url.h"
 #include "net/ProxySocket.h"
 #include "net/QtTls.h"
 #include "net/Relay.h"
@@ -70,7 +71,7 @@ private:
         url.setUserInfo({});
         url.setFragment({});
         const bool isTls = url.scheme() == "https"_L1 || url.scheme() == "wss"_L1;
-        m_where = url.host() + u':' + QString::number(url.port(isTls ? 443 : 80));
+        m_where = url.host() + u':' + QString::number(httpPortOf(url));
         const QString name = url.host();
         url.setScheme(isTls ? u"wss"_s : u"ws"_s);
         if (name.isEmpty() || !url.isValid()) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
 #include "base/PlainText.h"
+#include "base/Url.h"
 #include "products/CollectBuilder.h"
 #include "products/Common.h"
 #include "products/MetricFamilies.h"
@@ -17,7 +18,7 @@ namespace {
 /// The metrics port speaks plain HTTP, unless it is the port of the node's own URL.
 const char *metricsSchemeOf(const QUrl &url, int port)
 {
-    return url.scheme() == "https"_L1 && url.port(443) == port ? "https" : "http";
+    return url.scheme() == "https"_L1 && httpPortOf(url) == port ? "https" : "http";
 }
 
 /// Whatever else the port answers is no fault of the node.

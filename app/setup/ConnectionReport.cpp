@@ -3,6 +3,7 @@
 #include "setup/ConnectionReport.h"
 
 #include "base/PlainText.h"
+#include "base/Url.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
 #include "net/HttpClient.h"
@@ -20,7 +21,7 @@ QUrl dialledUrl(const QUrl &url, const QString &connectTo)
     QUrl dialled = url;
     if (!connectTo.isEmpty())
         dialled.setAuthority(connectTo);
-    dialled.setPort(dialled.port(url.scheme() == u"https" ? 443 : 80));
+    dialled.setPort(dialled.port(httpPortOf(url)));
     return dialled;
 }
 

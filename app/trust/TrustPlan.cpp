@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/TrustPlan.h"
 
+#include "base/Url.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/NodeAddress.h"
 #include "cluster/Pods.h"
@@ -188,8 +189,7 @@ private:
     Destination destination(const QUrl &url, const QString &connectTo) const
     {
         const bool isTls = url.scheme() == "https"_L1 || url.scheme() == "wss"_L1;
-        return destination(isTls ? u"https"_s : u"http"_s, url.host(QUrl::FullyEncoded), url.port(isTls ? 443 : 80),
-                           connectTo);
+        return destination(isTls ? u"https"_s : u"http"_s, url.host(QUrl::FullyEncoded), httpPortOf(url), connectTo);
     }
     Destination destination(const QString &scheme, const QString &host, int port, const QString &connectTo) const
     {
