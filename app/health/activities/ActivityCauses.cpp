@@ -52,11 +52,18 @@ bool leavesProxyWaiting(const Finding &cause, const Finding &symptom)
             (cause.evidence[u"kind"] == "timeout"_L1 || cause.since.secsTo(symptom.since) < 300));
 }
 
+/// Our own check of an activity says how it fails, whereas the users' requests only say that it does.
+bool isCheckOf(const Finding &check, const Finding &symptom)
+{
+    return check.code == Code::ProbeFailed && symptom.code == Code::ActivityFailing &&
+           check.evidence[u"activity"] == symptom.evidence[u"activity"];
+}
+
 std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effect)
 {
     const Activity *activity = activityOf(symptom);
     const bool isFailing = symptom.code == Code::ActivityFailing;
-    if (!activity || !shareNode(effect, symptom))
+    if (!activity || !shareNode(effect, symptom) || isCheckOf(effect, symptom))
         return false;
     if (familyOf(effect.code) == Family::Logs)
         return PartSubject::of(symptom).isSamePart(PartSubject::of(effect));
@@ -111,7 +118,7 @@ std::optional<bool> activityExplains(const Finding &cause, const Finding &effect
         return symptomExplains(cause, effect);
     if (!isOfActivity(effect.code))
         return std::nullopt;
-    if (leavesProxyWaiting(cause, effect))
+    if (leavesProxyWaiting(cause, effect) || isCheckOf(cause, effect))
         return true;
     if (cause.code == Code::ClusterOverloaded)
         return !effect.evidence[u"refused"].toBool();

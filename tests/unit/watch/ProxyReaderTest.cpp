@@ -129,6 +129,36 @@ TEST(WebApp, IsNotBlamedOnTheProxyWhenTheNodeIsFirstSeenToRecover)
     EXPECT_EQ(page(0, false), 1) << "now it is the proxy's";
 }
 
+TEST(WebApp, KeepsItsStatusOnceUsersFailToo)
+{
+    Bench bench(1, true);
+    bench.ping(0);
+    bench.ping(1);
+    const Finding probe{Code::ProbeFailed,
+                        Severity::Critical,
+                        {TargetId{0}},
+                        {{u"probe"_s, u"page"_s},
+                         {u"got"_s, u"HTTP 403"_s},
+                         {u"activity"_s, u"webapp"_s},
+                         {u"symptom"_s, true},
+                         {u"most"_s, true}},
+                        bench.utc()};
+    const Finding users{Code::ActivityFailing,
+                        Severity::Critical,
+                        {},
+                        {{u"activity"_s, u"webapp"_s},
+                         {u"proxyStatus"_s, 403},
+                         {u"refused"_s, true},
+                         {u"most"_s, true},
+                         {u"failed"_s, 9},
+                         {u"attempts"_s, 9}},
+                        bench.utc()};
+    const std::vector<Problem> problems = diagnose(bench.file, {probe, users}).problems;
+    ASSERT_EQ(problems.size(), 1U);
+    const ProblemStory story = storyOf(*bench.state(), problems.front());
+    EXPECT_THAT(story.sentence.toStdString(), testing::HasSubstr("HTTP 403"));
+}
+
 TEST(PublicName, LeadsElsewhereOnlyIfThatAddressNeverServed)
 {
     const auto movedFrom = [](std::initializer_list<int> served, int failing) {
