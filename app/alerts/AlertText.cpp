@@ -6,6 +6,7 @@
 #include "diagnosis/ActivityRows.h"
 #include "diagnosis/ProblemOutline.h"
 #include "diagnosis/Report.h"
+#include "health/activities/Activity.h"
 #include <QRegularExpression>
 #include <QUuid>
 
@@ -61,6 +62,17 @@ QByteArray mailSubject(const QString &title)
         rest.remove(0, length);
     }
     return words.join("\r\n ");
+}
+
+/// Whether the text already says what happens to each of these activities.
+bool namesAll(const QString &text, const QJsonArray &activities)
+{
+    return std::all_of(activities.begin(), activities.end(), [&text](const QJsonValue &id) {
+        const Activity *activity = activityNamed(id.toString());
+        return activity &&
+               std::ranges::any_of(std::array{activity->failing, activity->partly, activity->slow},
+                                   [&text](const QByteArray &loss) { return isSaidIn(text, QString::fromUtf8(loss)); });
+    });
 }
 
 } // namespace
@@ -128,7 +140,9 @@ AlertText textOfAlert(const QJsonObject &alert)
         add(u"Unfinished procedure: "_s,
             u"“%1”, run by %2, was last seen at the step “%3”."_s.arg(
                 abandoned[u"title"].toString(), abandoned[u"runBy"].toString(), abandoned[u"step"].toString()));
-    add(u"Affects: "_s, activityTitles(problem["activities"_L1].toArray()));
+    const QJsonArray affected = problem["activities"_L1].toArray();
+    if (!namesAll(text.title + u'\n' + text.lines.join(u'\n'), affected))
+        add(u"Affects: "_s, activityTitles(affected));
     story.sentence = alert["cause"_L1].toString();
     story.quotes.resize(std::min<std::size_t>(story.quotes.size(), 1));
     story.changes.clear(); // the cause names one that is likely to blame

@@ -8,6 +8,7 @@
 #include "commands/ChangeLines.h"
 #include "diagnosis/ProblemWording.h"
 #include "health/Evaluator.h"
+#include "health/activities/Activity.h"
 #include "health/activities/ActivityLedger.h"
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
@@ -66,6 +67,14 @@ protected:
         return runFor(6min, [&] { return testing::Value(messages(), ContainsRegex(pattern)); });
     }
 
+    bool awaitAlertOn(const char *activity)
+    {
+        return runFor(6min, [&] {
+            return !alerts.isEmpty() &&
+                   alerts.constLast()[u"problem"][u"activities"].toArray().contains(QLatin1StringView(activity));
+        });
+    }
+
     WatchedDemo watched{2, false, u"mattermost"_s, true};
     AlertLedger ledger{Severity::Warning, {}};
     AlertSilences silences;
@@ -83,7 +92,15 @@ TEST_P(ActivityOutputs, NameItOnce)
     expectCheckSays(QString::fromLatin1(fault.name), fault.check);
     const std::string title = fault.title;
     ASSERT_TRUE(watched.demo.inject(QString::fromLatin1(fault.name)).ok());
-    ASSERT_TRUE(awaitMessage("Affects: [A-Za-z, ]*" + title)) << messages();
+    ASSERT_TRUE(awaitAlertOn(fault.activity)) << messages();
+    const std::string loss =
+        (fault.state == std::string_view("slow") ? activityNamed(QLatin1StringView(fault.activity))->slow
+                                                 : activityNamed(QLatin1StringView(fault.activity))->failing)
+            .mid(1)
+            .toStdString();
+    EXPECT_THAT(messages(), testing::AnyOf(HasSubstr(loss), ContainsRegex("Affects: [A-Za-z, ]*" + title)));
+    if (testing::Value(messages(), HasSubstr(loss)))
+        EXPECT_THAT(messages(), testing::Not(HasSubstr("Affects: " + title + "\n")));
     runFor(70s);
     EXPECT_THAT(headlineOf(watched.state()).toStdString(), ContainsRegex(fault.headline));
     EXPECT_EQ(diagnosisOf(watched.state())->problems.size(), 1U);
@@ -126,7 +143,7 @@ TEST_F(ActivityOutputs, AnAcknowledgementSilencesOnlyItsOwnActivity)
     silences.acknowledged = incidents.open();
     silences.acknowledged.front().acknowledgement = {u"ops"_s, u"reindexing"_s, watched.clock.utc(), {}};
     ASSERT_TRUE(watched.demo.inject(u"plugin-slow"_s).ok());
-    EXPECT_TRUE(awaitMessage("Affects: Post"));
+    EXPECT_TRUE(awaitMessage("Posting is slow"));
     EXPECT_EQ(alerts.size(), 1) << messages();
     ASSERT_TRUE(watched.demo.mend(u"search-slow"_s).ok());
     EXPECT_TRUE(
