@@ -115,7 +115,7 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
         if (why.isEmpty() && isLogged && logged->code != Code::LogKnownError)
             return finding.say(entry.past, entry.past.many ? finding.count() : -1);
         if (why.isEmpty())
-            return pastOfPart(finding, *part, isOfSome) + (words.isEmpty() ? words : u" (%1)"_s.arg(words));
+            return withWords(finding, pastOfPart(finding, *part, isOfSome), words);
         return isOfSome ? finding.say({QT_TRANSLATE_NOOP("Wording", "{why} (seen on {nodes})")}, {{"why", why}}) : why;
     }
     if (isRepeated && followsLoss && finding.has(u"innermost"))
