@@ -174,6 +174,7 @@ Result<void> BundleCommand::startCollecting()
     Watch::Options options;
     options.isOneRound = true;
     options.history = &m_round;
+    m_round.setRetries(m_invocation.retries);
     Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
     if (!engine.ok())
         return engine.error();

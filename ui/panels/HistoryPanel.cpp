@@ -51,7 +51,8 @@ HistoryPanel::HistoryPanel(const PageContext &context, QWidget *parent)
       m_spare(new CardLinesView(m_theme, u"ifANodeFails"_s, this)),
       m_membership(new CardLinesView(m_theme, u"whoSeesWhom"_s, this))
 {
-    connect(addButton(tr("Summary"), u"summary"_s), &QAbstractButton::clicked, this,
+    m_summary = addButton(tr("Summary"), u"summary"_s);
+    connect(m_summary, &QAbstractButton::clicked, this,
             [this] { Q_EMIT wanted({.page = u"incidents"_s, .search = u"summary"_s}); });
     ScrollArea *scroll = makeTextArea(tr("Last 30 days"));
     auto *head = new QHBoxLayout;
@@ -153,7 +154,10 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
     if (total.share() && total.unclear > 0)
         m_watched->setText(m_watched->text() + u" · " + tr("impact unknown for %1").arg(style.length(total.unclear)));
     m_days->setStrip(availability.strips(style).front());
-    m_past->setLines(pastOf(period));
+    // A single moment shows neither that there were incidents, nor that there were none.
+    m_past->setLines(m_clusters.isOneMoment() ? CardLines() : pastOf(period));
+    m_past->setVisible(!m_clusters.isOneMoment());
+    m_summary->setVisible(!m_clusters.isOneMoment());
     if (isSingleServer(*m_clusters.state(m_cluster)))
         return;
     const ClusterStatePtr state = m_clusters.state(m_cluster);

@@ -39,6 +39,7 @@ private:
     TimePoint m_dueAt; ///< of the next reading
     std::weak_ptr<const ClusterState> m_shown;
     UpgradeData m_releases;
+    QAbstractButton *m_summary = nullptr;
     Label *m_share;
     Label *m_watched;
     BarStripView *m_days;

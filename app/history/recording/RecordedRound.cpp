@@ -30,7 +30,8 @@ void RecordedRound::observed(const Observation &observation, const QDateTime &, 
 void RecordedRound::published(const ClusterStatePtr &state)
 {
     m_last = state;
-    m_items.push_back({.answer = {}, .observation = {}, .state = state, .past = {}, .flags = WasOneRound});
+    const int flags = WasOneRound | (m_retries ? 0 : WasNotRetried);
+    m_items.push_back({.answer = {}, .observation = {}, .state = state, .past = {}, .flags = flags});
 }
 
 bool RecordedRound::isNewsTo(const QString &recording) const

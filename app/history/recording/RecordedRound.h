@@ -13,6 +13,9 @@ namespace rollcall {
 class RecordedRound final : public WatchObserver
 {
 public:
+    /// As in the watch's options.
+    void setRetries(bool retries) { m_retries = retries; }
+
     void answered(const Answer &answer, const Observation &observation, const QString &target) override;
     void observed(const Observation &observation, const QDateTime &utc, const QString &target) override;
     void published(const ClusterStatePtr &state) override;
@@ -26,6 +29,7 @@ private:
     std::vector<RecordedItem> m_items;
     qint64 m_bytes = 0;
     ClusterStatePtr m_last;
+    bool m_retries = true;
 };
 
 } // namespace rollcall

@@ -29,8 +29,9 @@ enum class RecordedKind { Answer = 0, Snapshot = 1, Observation = 2, Past = 3 };
 enum RecordedFlag {
     WasFirstSweep = 1,
     WasPaused = 2,
-    LeadsIn = 4,     ///< replayed to build up state, not shown
-    WasOneRound = 8, ///< see Watch::Options::isOneRound
+    LeadsIn = 4,        ///< replayed to build up state, not shown
+    WasOneRound = 8,    ///< see Watch::Options::isOneRound
+    WasNotRetried = 16, ///< of a single round, whose session never waits for confirmations
 };
 /// The origin of monotonic times in a recording.
 inline constexpr TimePoint RecordingEpoch{std::chrono::hours(1)};

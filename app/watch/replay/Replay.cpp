@@ -113,13 +113,15 @@ struct Replay::Private : Replay::Place, recording::Extent
             packed->hasBases() ? u"base"_s : u"NULL"_s);
     }
 
-    /// Whether the session of that entry is a single round.
-    bool isOneRound(qint64 id, qint64 entry) const
+    /// Those of the session's first snapshot from that entry on.
+    int flagsOf(qint64 id, qint64 entry) const
     {
         QSqlQuery find = query();
-        return find.exec(
-                   u"SELECT session, flags FROM entry WHERE id >= %1 AND +kind = 1 ORDER BY id LIMIT 1"_s.arg(entry)) &&
-               find.next() && find.value(0).toLongLong() == id && (find.value(1).toInt() & WasOneRound) != 0;
+        const bool isFound =
+            find.exec(
+                u"SELECT session, flags FROM entry WHERE id >= %1 AND +kind = 1 ORDER BY id LIMIT 1"_s.arg(entry)) &&
+            find.next() && find.value(0).toLongLong() == id;
+        return isFound ? find.value(1).toInt() : 0;
     }
 
     Result<void> beginSession(qint64 id, qint64 entry)
@@ -137,13 +139,15 @@ struct Replay::Private : Replay::Place, recording::Extent
         if (!parsed)
             return damaged(path, u"a cluster file cannot be read"_s);
         const bool retries = find.value(1).toBool();
-        const bool isRound = isOneRound(id, entry);
+        const int flags = flagsOf(id, entry);
+        const bool isRound = (flags & WasOneRound) != 0;
+        const bool wasReread = isRound && (flags & WasNotRetried) == 0;
         const auto newFile = std::make_shared<const ClusterFile>(std::move(parsed).value());
         const bool goesOn = session != 0 && find.value(0).toLongLong() == startedAt.toMSecsSinceEpoch();
         auto newKeeper = std::make_unique<SnapshotBuilder>(newFile, Evaluator::Options{.attempts = retries ? 2 : 1,
                                                                                        .confirmViews = retries,
                                                                                        .isOneRound = isRound,
-                                                                                       .areViewsFinal = isRound});
+                                                                                       .areViewsFinal = wasReread});
         std::vector<Target> newTargets(static_cast<std::size_t>(newFile->targetCount()));
         std::vector<TargetId> origins;
         for (TargetId each{0}; Target & target : newTargets) {

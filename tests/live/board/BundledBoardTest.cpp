@@ -27,10 +27,11 @@ struct PresentDemo : VirtualDemo
 class BundledBoard : public BundlePageTest
 {
 protected:
-    void bundleAndOpen(VirtualDemo &demo)
+    void bundleAndOpen(VirtualDemo &demo, const QStringList &options = {})
     {
         const QString path = scratch.filePath(u"bundle.zip"_s);
-        ASSERT_THAT(VirtualCommand(demo, {u"bundle"_s, u"-o"_s, path}).status(), testing::AnyOf(0, 1));
+        ASSERT_THAT(VirtualCommand(demo, QStringList{u"bundle"_s, u"-o"_s, path} + options).status(),
+                    testing::AnyOf(0, 1));
         while (!recordings.windows().empty())
             window().close();
         openFile(path);
@@ -39,11 +40,11 @@ protected:
 
     QJsonObject shown() { return toReport(stableOf(*window().timeline().state(window().currentCluster()))); }
 
-    void expectBoardAsReported(const QString &fault)
+    void expectBoardAsReported(const QString &fault, const QStringList &options = {})
     {
         SCOPED_TRACE(fault.toStdString());
         PresentDemo demo(fault);
-        ASSERT_NO_FATAL_FAILURE(bundleAndOpen(demo));
+        ASSERT_NO_FATAL_FAILURE(bundleAndOpen(demo, options));
         const QJsonObject report = QJsonDocument::fromJson(opened().content()->read(u"report.json"_s).value()).object();
         EXPECT_EQ(shown().value(u"state").toString(), report[u"state"].toString());
         EXPECT_EQ(codes(shown()).join(u' '), codes(report).join(u' '));
@@ -57,6 +58,27 @@ TEST_F(BundledBoard, ShowsWhatTheBundleSaw)
     EXPECT_EQ(window().currentPage()->id(), u"board"_s);
     EXPECT_EQ(rail(), "board compare gossip logs bundle");
     EXPECT_FALSE(window().shell().timeBar().isVisible()) << "there is only one moment";
+}
+
+TEST_F(BundledBoard, ShowsNoSplitThatWasNotReadTwice)
+{
+    expectBoardAsReported(u"gossip-split:node2"_s, {u"--no-retry"_s});
+    EXPECT_FALSE(codes(shown()).contains(u"cluster.split"_s));
+}
+
+TEST_F(BundledBoard, SaysNothingOfAPastThatNobodyWatched)
+{
+    expectBoardAsReported({});
+    window().showPage(u"board"_s);
+    const auto texts = [this] {
+        QString all;
+        for (const QLabel *label : find<QWidget>("whatHappened").findChildren<QLabel *>())
+            all += label->text() + u'\n';
+        return all;
+    };
+    ASSERT_TRUE(waitFor([&] { return texts().contains(u"once the cluster has been watched"); })) << qPrintable(texts());
+    EXPECT_FALSE(find<QWidget>("boardChanges").isVisible());
+    EXPECT_FALSE(find<QAbstractButton>("whatHappened.summary").isVisible()) << "there is no page of incidents";
 }
 
 TEST_F(BundledBoard, DoesNotComeFirstIfOnlyTheLogsShowTheFault)
