@@ -6,8 +6,8 @@
 
 namespace rollcall {
 
-/// Whether this process may take so many more bytes under its limits (`ulimit -v` and `-d`). Says nothing about the
-/// memory that the computer has free. Cheap if there is no limit.
+/// Whether this process may take so many more bytes under its limits (`ulimit` and the container's). Says nothing about
+/// the memory that the computer has free. Cheap if there is no limit.
 bool hasSpareMemory(qint64 bytes);
 
 // For a process that runs for months. By default, each thread gets a heap that stays as large as it ever was.

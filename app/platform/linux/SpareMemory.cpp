@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "platform/SpareMemory.h"
 
+#include "platform/ContainerMemory.h"
+
 #include <QFile>
 #include <malloc.h>
 #include <sys/resource.h>
@@ -11,6 +13,9 @@ namespace rollcall {
 
 bool hasSpareMemory(qint64 bytes)
 {
+    static const ContainerMemory container;
+    if (container.spare().value_or(bytes) < bytes)
+        return false;
     // Each limit with the column of statm that counts against it.
     for (const auto &[resource, column] : {std::pair(RLIMIT_AS, 0), std::pair(RLIMIT_DATA, 5)}) {
         rlimit limit{};
