@@ -174,6 +174,7 @@ std::unique_ptr<BundleJob> Application::Private::makeBundle(ClusterKey key, cons
     return std::make_unique<CollectJob>(std::move(source), options,
                                         BundleMeans{.clock = clock,
                                                     .history = history ? history->folder() : QString(),
+                                                    .isHistoryMadeUp = history && history->hasSimulatedPast(),
                                                     .journals = journals::usualFolder(),
                                                     .hosts = &hosts,
                                                     .wording = words::wording()});

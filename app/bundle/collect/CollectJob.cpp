@@ -113,7 +113,8 @@ CollectJob::CollectJob(std::unique_ptr<BundleSource> source, BundleOptions optio
                                              .from = m_options.from,
                                              .to = m_options.to,
                                              .mostBytes = qint64(double(m_options.mostBytes) * ShareOfHistory),
-                                             .round = m_means.round}));
+                                             .round = m_means.round,
+                                             .isMadeUp = m_means.isHistoryMadeUp}));
     if (m_source->prometheus()) {
         HistoryTask span;
         span.from = m_options.from;

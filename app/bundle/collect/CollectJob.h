@@ -22,8 +22,9 @@ struct BundleMeans
     Clock &clock;
     /// Where files lie until they are archived; empty: the system's folder for temporary files.
     QString folder = {};
-    QString history = {};  ///< folder of the cluster's history; empty: there is none
-    QString journals = {}; ///< folder of the guide's journals; empty: none are added
+    QString history = {};         ///< folder of the cluster's history; empty: there is none
+    bool isHistoryMadeUp = false; ///< it is that of the demonstration
+    QString journals = {};        ///< folder of the guide's journals; empty: none are added
     /// Runs the read-only commands on the nodes' machines; must outlive the job. Null: none are run.
     HostAccess *hosts = nullptr;
     /// Observes the watch, if that makes a single round; must outlive the job.

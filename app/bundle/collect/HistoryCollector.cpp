@@ -45,6 +45,7 @@ HistoryTask HistoryCollector::task() const
     const ClusterStatePtr state = m_source.state();
     HistoryTask task;
     task.folder = m_options.folder;
+    task.isMadeUp = m_options.isMadeUp;
     task.journals = m_options.journals;
     task.temporary = m_options.temporary;
     task.cluster = state->file->name;

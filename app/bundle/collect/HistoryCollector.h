@@ -29,6 +29,7 @@ public:
         QDateTime to;
         qint64 mostBytes = 0;                 ///< of the recording
         const RecordedRound *round = nullptr; ///< see BundleMeans
+        bool isMadeUp = false;
     };
 
     HistoryCollector(BundleSource &source, Options options, QObject *parent = nullptr);

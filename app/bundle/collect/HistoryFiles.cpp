@@ -6,6 +6,7 @@
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
 #include "bundle/collect/BundledJournal.h"
+#include "bundle/findings/Readme.h"
 #include "history/StoredHistory.h"
 #include "history/recording/RecordedRound.h"
 #include "history/recording/RecordingExport.h"
@@ -44,6 +45,14 @@ BundleFile describe(const QString &path, const QString &node = {})
     return file;
 }
 
+BundleFile describePast(const HistoryTask &task, const QString &path)
+{
+    BundleFile file = describe(path);
+    if (task.isMadeUp)
+        file.source = MadeUpSource;
+    return file;
+}
+
 void addMissing(Staging &staging, BundleFile file, const QString &reason)
 {
     file.status = Status::Missing;
@@ -64,7 +73,7 @@ void addTrends(const HistoryTask &task)
         addMissing(*task.staging, describe(u"history/trends.csv"_s), trends.error().message);
         return;
     }
-    addSeries(task, describe(u"history/trends.csv"_s), trends.value());
+    addSeries(task, describePast(task, u"history/trends.csv"_s), trends.value());
 }
 
 void addIncidents(const HistoryTask &task)
@@ -80,7 +89,7 @@ void addIncidents(const HistoryTask &task)
         for (const Incident &row : incident.rows())
             list.append(toJson(row));
     }
-    task.staging->add(describe(u"incidents.json"_s),
+    task.staging->add(describePast(task, u"incidents.json"_s),
                       QJsonDocument(QJsonObject{{u"cluster"_s, task.cluster}, {u"incidents"_s, list}}).toJson());
 }
 

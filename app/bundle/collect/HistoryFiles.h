@@ -15,10 +15,11 @@ class RecordedRound;
 /// What is taken from the history, and for whom. Owns everything, because it is used on another thread.
 struct HistoryTask
 {
-    QString folder;    ///< empty: there is no history
-    QString journals;  ///< empty: none
-    QString temporary; ///< a folder
-    QString cluster;   ///< its name
+    QString folder;        ///< empty: there is no history
+    bool isMadeUp = false; ///< the history begins with the simulated month of the demonstration
+    QString journals;      ///< empty: none
+    QString temporary;     ///< a folder
+    QString cluster;       ///< its name
     QDateTime from;
     QDateTime to;
     QStringList silentNodes; ///< those that do not answer now

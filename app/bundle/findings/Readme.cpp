@@ -96,9 +96,12 @@ QString contentText(const std::vector<BundleFile> &files)
 {
     std::map<QString, QStringList> nodes; // by name in the node's folder
     QStringList others;
+    QStringList madeUp;
     for (const BundleFile &file : files) {
         if (!file.hasContent())
             continue;
+        if (file.source == MadeUpSource)
+            madeUp.append(file.path);
         if (!file.path.startsWith("nodes/"_L1)) {
             others.append(file.path);
             continue;
@@ -114,8 +117,9 @@ QString contentText(const std::vector<BundleFile> &files)
         }
         return QString();
     };
-    const auto line = [&textOf](const QString &path, const QString &name) {
-        const QString text = textOf(name);
+    const auto line = [&](const QString &path, const QString &name) {
+        const QString text =
+            textOf(name) + (madeUp.contains(path) ? u"; made up until the demonstration began"_s : u""_s);
         return text.isEmpty() ? u"  %1\n"_s.arg(path) : wrapped(text, u"    "_s, Width, u"  %1: "_s.arg(path));
     };
     QString text;

@@ -8,6 +8,9 @@
 
 namespace rollcall {
 
+/// The source of files that hold the simulated past of the demonstration.
+inline constexpr QLatin1StringView MadeUpSource("history of the demonstration, made up until its start");
+
 /// When and where it was seen, as in "from … to … UTC; also as late as …". Empty if that is unknown.
 QString seenText(const FileProblem &problem, const BundleJudgement &judgement);
 /// What stands between the first line and the problems.

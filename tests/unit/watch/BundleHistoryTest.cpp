@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a bundle takes from a real recording.
 #include "bundle/collect/HistoryFiles.h"
+#include "bundle/findings/Readme.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentStore.h"
 #include "support/RecordingMaker.h"
@@ -75,6 +76,17 @@ TEST_F(BundleHistoryTest, HasTheLastKnownStateEvenIfTheRecordingDoesNotFit)
     collect(RedactionMode::Secrets);
     EXPECT_FALSE(hasRecording());
     EXPECT_TRUE(hasLastKnown());
+}
+
+TEST_F(BundleHistoryTest, MarksAMadeUpPast)
+{
+    const auto readme = [this] {
+        collect(RedactionMode::Secrets);
+        return bundleReadme({}, task.staging->files(), RedactionMode::Secrets);
+    };
+    EXPECT_FALSE(readme().contains("made up"));
+    task.isMadeUp = true;
+    EXPECT_TRUE(readme().contains("their beginning and end; made up")) << readme().toStdString();
 }
 
 TEST(BundleSecrets, IncludeTheTokensOfSessions)
