@@ -227,20 +227,18 @@ QString BeliefMatrix::cellWord(int row, int column) const
 
 QString BeliefMatrix::toMarkdown() const
 {
-    QString text = QStringLiteral("| ") + Texts::tr("row sees column");
-    QString rule = QStringLiteral("|---");
-    for (const Member &each : members) {
-        text += QStringLiteral(" | ") + escapedMarkdown(each.name);
-        rule += QStringLiteral("|---");
-    }
-    text += QStringLiteral(" |\n") + rule + QStringLiteral("|\n");
+    QStringList head{Texts::tr("row sees column")};
+    for (const Member &each : members)
+        head << each.name;
+    std::vector<ReportWriter::Row> lines;
     for (int row = 0; row < rowCount(); ++row) {
-        text += QStringLiteral("| ") + escapedMarkdown(member(row).name);
+        lines.push_back({{member(row).name}});
         for (int column = 0; column < columnCount(); ++column)
-            text += QStringLiteral(" | ") + cellWord(row, column);
-        text += QStringLiteral(" |\n");
+            lines.back().push_back({cellWord(row, column)});
     }
-    return text;
+    MarkdownWriter writer;
+    writer.table(head, lines);
+    return writer.finished();
 }
 
 } // namespace rollcall

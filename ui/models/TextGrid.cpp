@@ -21,21 +21,28 @@ bool fitsWord(const TextGrid::Row &row, QStringView word)
                              });
 }
 
-/// The header and then each row, with nothing shortened.
-template <class Escape>
-QStringList exportedLines(const TextGrid &grid, Escape escape, QStringView separator)
+/// Nothing is shortened in an export.
+QStringList wholeTitles(const TextGrid &grid)
 {
-    QStringList cells;
+    QStringList titles;
     for (const TextGrid::Column &column : grid.columns)
-        cells << escape(column.details.isEmpty() ? column.title : column.details);
-    QStringList lines{cells.join(separator)};
-    for (const TextGrid::Row &row : grid.rows) {
-        cells.clear();
-        for (const TextGrid::Cell &cell : row.cells)
-            cells << escape(cell.details.isEmpty() ? cell.text : cell.details);
-        lines << cells.join(separator);
-    }
-    return lines;
+        titles << (column.details.isEmpty() ? column.title : column.details);
+    return titles;
+}
+
+QStringList wholeTexts(const TextGrid::Row &row)
+{
+    QStringList texts;
+    for (const TextGrid::Cell &cell : row.cells)
+        texts << (cell.details.isEmpty() ? cell.text : cell.details);
+    return texts;
+}
+
+QString csvLine(QStringList cells)
+{
+    for (QString &cell : cells)
+        cell = spreadsheetCell(cell);
+    return cells.join(u',') + u"\r\n"_s;
 }
 
 } // namespace
@@ -59,14 +66,23 @@ TextGrid TextGrid::filtered(const QString &filter, bool isOnlyNotable) const
 
 QString TextGrid::toCsv() const
 {
-    return exportedLines(*this, spreadsheetCell, u",").join(u"\r\n") + u"\r\n"_s;
+    QString text = csvLine(wholeTitles(*this));
+    for (const Row &row : rows)
+        text += csvLine(wholeTexts(row));
+    return text;
 }
 
 QString TextGrid::toMarkdown() const
 {
-    QStringList lines = exportedLines(*this, escapedMarkdown, u" | ");
-    lines.insert(1, QStringList(std::ssize(columns), u"---"_s).join(u" | "));
-    return u"| %1 |\n"_s.arg(lines.join(u" |\n| "));
+    std::vector<ReportWriter::Row> lines;
+    for (const Row &row : rows) {
+        lines.emplace_back();
+        for (const QString &text : wholeTexts(row))
+            lines.back().push_back({text});
+    }
+    MarkdownWriter writer;
+    writer.table(wholeTitles(*this), lines);
+    return writer.finished();
 }
 
 } // namespace rollcall
