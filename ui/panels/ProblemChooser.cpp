@@ -81,8 +81,11 @@ void ProblemChooser::setProblems(const ClusterFile &file, const std::vector<Prob
         m_list->clear();
         m_list->addItems(texts);
     }
-    for (int i = 0; i < m_list->count(); ++i)
-        m_list->setItemText(i, texts[i]);
+    for (int i = 0; i < m_list->count(); ++i) { // the reason at the end stays
+        m_list->setItemText(i, m_list->fontMetrics().elidedText(texts[i], Qt::ElideMiddle, room - m_theme.unit(5)));
+        m_list->setItemData(i, texts[i], Qt::AccessibleTextRole);
+        m_list->setItemData(i, u"<div>%1</div>"_s.arg(texts[i].toHtmlEscaped()), Qt::ToolTipRole);
+    }
     m_list->setCurrentIndex(current());
 }
 

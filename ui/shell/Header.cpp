@@ -175,7 +175,8 @@ void Header::arrange()
             facts << clauses.last();
     }
     m_verdict->setText(title);
-    const int detail = body.height() + 4;
+    // A fallback font, such as that for Japanese, may be taller.
+    const int detail = std::max(body.height() + 4, body.size(0, (facts + m_headline.silences).join(u' ')).height());
     const int tall = fitTitle(m_texts->size() - QSize(0, detail));
     const int top = (m_texts->height() - tall - detail) / 2;
     m_verdict->setGeometry(0, top, m_texts->width(), tall);
