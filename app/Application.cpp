@@ -171,13 +171,11 @@ std::unique_ptr<BundleJob> Application::Private::makeBundle(ClusterKey key, cons
     if (!source)
         return nullptr;
     const ClusterHistory *history = clusters.history(key);
-    return std::make_unique<CollectJob>(std::move(source), options,
-                                        BundleMeans{.clock = clock,
-                                                    .history = history ? history->folder() : QString(),
-                                                    .isHistoryMadeUp = history && history->hasSimulatedPast(),
-                                                    .journals = journals::usualFolder(),
-                                                    .hosts = &hosts,
-                                                    .wording = words::wording()});
+    BundleMeans means{.clock = clock, .journals = journals::usualFolder(), .hosts = &hosts};
+    means.history = history ? history->folder() : QString();
+    means.isHistoryMadeUp = history && history->hasSimulatedPast();
+    means.wording = words::wording();
+    return std::make_unique<CollectJob>(std::move(source), options, std::move(means));
 }
 
 /// It is the only one that has no file.
