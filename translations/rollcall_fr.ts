@@ -20653,7 +20653,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
-        <translation>Des utilisateurs peuvent être touchés : {failed} des {count} dernières requêtes ont échoué.</translation>
+        <translation>Des utilisateurs peuvent être touchés&#xa0;: {failed} des {count} dernières requêtes ont échoué.</translation>
     </message>
     <message>
         <source>a load average of {load} per processor</source>

@@ -32,7 +32,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The host that is connected to: from `connectTo` if set, otherwise from the url.
 /// Prints 124 for dropped packets. A slow look-up would time out just the same, so a name is resolved first.
 QString portTest(const QString &placeholder, const QString &host, const QString &port)
 {
@@ -44,6 +43,7 @@ QString portTest(const QString &placeholder, const QString &host, const QString 
                                                                                                          test);
 }
 
+/// The host that is connected to: from `connectTo` if set, otherwise from the url.
 QString hostOf(const TargetSettings &settings)
 {
     const qsizetype colon = settings.connectTo.lastIndexOf(u':');
