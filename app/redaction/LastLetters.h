@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// The last three letters of some words. Rules out most names that end in none of them, whatever their case.
+/// The last four letters of some words. Rules out most names that end in none of them, whatever their case.
 class LastLetters
 {
 public:
@@ -21,13 +21,16 @@ public:
     {
         const std::size_t size = word.size();
         m_before[slotOf(word[size - 1])][slotOf(word[size - 2])] |= size > 2 ? 1U << slotOf(word[size - 3]) : ~0U;
+        m_fourth[slotOf(word[size - 1])][slotOf(word[size - 2])] |= size > 3 ? 1U << slotOf(word[size - 4]) : ~0U;
     }
 
     constexpr LastLetters operator|(LastLetters other) const
     {
         for (std::size_t last = 0; last < Slots; ++last) {
-            for (std::size_t second = 0; second < Slots; ++second)
+            for (std::size_t second = 0; second < Slots; ++second) {
                 other.m_before[last][second] |= m_before[last][second];
+                other.m_fourth[last][second] |= m_fourth[last][second];
+            }
         }
         return other;
     }
@@ -43,9 +46,10 @@ public:
             }
             return 0; // the slot of no letter
         };
-        const auto &bySecond = m_before[previous()];
-        const quint32 thirds = bySecond[previous()];
-        return thirds != 0 && (thirds >> previous() & 1) != 0;
+        const std::size_t last = previous();
+        const std::size_t second = previous();
+        const quint32 thirds = m_before[last][second];
+        return thirds != 0 && (thirds >> previous() & 1) != 0 && (m_fourth[last][second] >> previous() & 1) != 0;
     }
 
 private:
@@ -54,6 +58,7 @@ private:
 
     /// By the last letter and the one before it: one bit for each letter before these.
     std::array<std::array<quint32, Slots>, Slots> m_before{};
+    std::array<std::array<quint32, Slots>, Slots> m_fourth{}; ///< the same for the letter before that
 };
 
 } // namespace rollcall

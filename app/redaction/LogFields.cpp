@@ -16,19 +16,26 @@ namespace rollcall {
 
 namespace {
 
-using NameBuffer = std::array<char, 40>;
-
-QByteArrayView foldedName(QByteArrayView name, NameBuffer &buffer)
+/// A name without its case and signs; empty if it is too long. It is hashed in the same pass.
+struct FoldedName
 {
-    if (name.size() > std::ssize(buffer))
-        return {};
-    char *end = buffer.data();
-    for (const char c : name) {
-        if (c != '_' && c != '.' && c != '-' && c != '@' && c != ' ')
-            *end++ = char(c | 0x20);
+    explicit FoldedName(QByteArrayView name)
+    {
+        if (name.size() > std::ssize(letters))
+            return;
+        for (const char c : name) {
+            if (c == '_' || c == '.' || c == '-' || c == '@' || c == ' ')
+                continue;
+            letters[size++] = char(c | 0x20);
+            hash = hash * 33 + uchar(c | 0x20);
+        }
     }
-    return {buffer.data(), end};
-}
+    QByteArrayView text() const { return {letters.data(), qsizetype(size)}; }
+
+    std::array<char, 40> letters{};
+    std::size_t size = 0;
+    std::size_t hash = 0;
+};
 
 /// An object only groups its lists.
 QByteArrayList textsIn(const QJsonValue &value)
@@ -43,19 +50,19 @@ QByteArrayList textsIn(const QJsonValue &value)
 
 } // namespace
 
-LogFields::Names::Names(QByteArrayList names) : m_names(std::move(names))
+LogFields::Names::Names(const QByteArrayList &names)
 {
-    NameBuffer buffer;
-    for (QByteArray &name : m_names) {
-        name = foldedName(name, buffer).toByteArray();
-        m_index.insert(name);
+    for (const QByteArray &name : names) {
+        const FoldedName folded(name);
+        m_byHash[folded.hash % m_byHash.size()].append(folded.text().toByteArray());
     }
 }
 
 bool LogFields::Names::contains(QByteArrayView name) const
 {
-    NameBuffer buffer;
-    return m_index.contains(foldedName(name, buffer));
+    const FoldedName folded(name);
+    return std::ranges::any_of(m_byHash[folded.hash % m_byHash.size()],
+                               [&folded](QByteArrayView each) { return std::ranges::equal(each, folded.text()); });
 }
 
 const LogFields &logFields()

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <QByteArrayList>
-#include <QSet>
+#include <array>
 
 namespace rollcall {
 
@@ -14,12 +14,11 @@ struct LogFields
     class Names
     {
     public:
-        Names(QByteArrayList names);
+        Names(const QByteArrayList &names);
         bool contains(QByteArrayView name) const;
 
     private:
-        QByteArrayList m_names;
-        QSet<QByteArrayView> m_index;
+        std::array<QByteArrayList, 1024> m_byHash;
     };
 
     Names safe;

@@ -4,9 +4,9 @@
 
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordEnds.h"
 
 #include <algorithm>
-#include <cstring>
 #include <functional>
 
 namespace rollcall {
@@ -33,14 +33,17 @@ bool endsWithJson(QByteArrayView text, std::string_view ending)
 }
 
 /// The text from the name of Rails' controller on, if the line has one.
-std::string_view fromController(std::string_view line)
+std::string_view fromController(QByteArrayView line)
 {
     constexpr std::string_view Key = R"("controller)";
-    if (line.empty()) // it may be null, which memmem() does not allow
-        return {};
-    const auto *key = static_cast<const char *>(::memmem(line.data(), line.size(), Key.data(), Key.size()));
-    const std::string_view rest = key ? line.substr(std::size_t(key - line.data()) + Key.size()) : "";
-    return rest.substr(std::min(rest.find_first_not_of(R"(\": )"), rest.size()));
+    const auto mayBeKey = [](auto first, auto last) { return (first == '"') & (last == 'r'); };
+    for (qsizetype at = 0; (at = firstPair(line, at, std::ssize(Key) - 1, mayBeKey)) < line.size(); ++at) {
+        if (!beginsWith(line.sliced(at), Key))
+            continue;
+        const std::string_view rest = charsOf(line.sliced(at + std::ssize(Key)));
+        return rest.substr(std::min(rest.find_first_not_of(R"(\": )"), rest.size()));
+    }
+    return {};
 }
 
 bool looksLikeToken(QByteArrayView word)
@@ -80,12 +83,17 @@ qsizetype endOfFolder(QByteArrayView line, qsizetype at)
 }
 
 /// Spares most lines the search of each path.
-bool hasRouteWithNames(std::string_view line)
+bool hasRouteWithNames(QByteArrayView line)
 {
-    for (std::size_t at = 0; (at = line.find('/', at)) != std::string_view::npos; ++at) {
-        const std::string_view rest = line.substr(at + 1);
-        if (rest.starts_with("-/") || rest.starts_with("uploads/") || rest.starts_with("admin/") ||
-            rest.starts_with("v4/projects/") || rest.starts_with("v4/groups/") || line.substr(0, at).ends_with(".git"))
+    // The first and the third byte of the texts below.
+    const auto mayBegin = [](auto c, auto third) {
+        return ((c == '/') & ((third == '/') | (third == 'p') | (third == 'd') | (third == '4'))) |
+               ((c == '.') & (third == 'i'));
+    };
+    for (qsizetype at = 0; (at = firstPair(line, at, 2, mayBegin)) < line.size(); ++at) {
+        const QByteArrayView rest = line.sliced(at);
+        if (beginsWith(rest, "/-/") || beginsWith(rest, "/uploads/") || beginsWith(rest, "/admin/") ||
+            beginsWith(rest, "/v4/projects/") || beginsWith(rest, "/v4/groups/") || beginsWith(rest, ".git/"))
             return true;
     }
     return false;
@@ -162,9 +170,9 @@ void findNamesInPaths(QByteArrayView line, std::vector<TextRange> &found)
 {
     const std::string_view text = charsOf(line);
     // Only these tell that a bare `/a/b` is a project, and `/a` a user or group.
-    const std::string_view name = fromController(text);
+    const std::string_view name = fromController(line);
     const bool isOfOwner = name.starts_with("Projects") || name.starts_with("Groups") || name.starts_with("UsersC");
-    if (!isOfOwner && !hasRouteWithNames(text))
+    if (!isOfOwner && !hasRouteWithNames(line))
         return;
     for (qsizetype at = 0; (at = line.indexOf('/', at)) >= 0; at = std::max(at + 1, endOfPath(line, at))) {
         const bool isPath = isOfOwner && endsWithJson(line.first(at), R"("path":")");

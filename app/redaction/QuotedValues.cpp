@@ -6,6 +6,7 @@
 #include "redaction/JsonLayers.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordEnds.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -40,11 +41,8 @@ qsizetype backslashesAt(QByteArrayView line, qsizetype quote)
 /// Most lines have none, and this is far quicker than looking for each error.
 bool hasQuoteAfterBlank(QByteArrayView line)
 {
-    for (qsizetype at = 0; (at = line.indexOf(' ', at) + 1) > 0 && at < line.size();) {
-        if (line[at] == '"' || line[at] == '\'' || line[at] == '\\')
-            return true;
-    }
-    return false;
+    const auto opens = [](auto c, auto next) { return (c == ' ') & ((next == '"') | (next == '\'') | (next == '\\')); };
+    return firstPair(line, 0, 1, opens) < line.size();
 }
 
 bool announcesName(QByteArrayView before)

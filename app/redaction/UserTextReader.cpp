@@ -179,7 +179,8 @@ qsizetype UserTextReader::readOpenValue(QByteArrayView line)
 void UserTextReader::findLeads(QByteArrayView line)
 {
     m_leads.clear();
-    for (qsizetype at = 0; (at = placeOf("/u", line, at)) < line.size(); ++at) {
+    const auto mayBeginUpload = [](auto c, auto next) { return (c == '/') & (next == 'u'); };
+    for (qsizetype at = 0; (at = firstPair(line, at, 1, mayBeginUpload)) < line.size(); ++at) {
         if (const qsizetype name = storedFileAfter(line, at))
             m_leads.push_back({name, Lead::StoredFile});
     }

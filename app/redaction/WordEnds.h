@@ -58,6 +58,29 @@ Q_ALWAYS_INLINE qsizetype firstWhere(QByteArrayView text, qsizetype at, Matches 
     return at;
 }
 
+/// The same for a byte and the one `distance` bytes after it. Far quicker than a search for a frequent first byte.
+template <class Matches>
+Q_ALWAYS_INLINE qsizetype firstPair(QByteArrayView text, qsizetype at, qsizetype distance, Matches matches)
+{
+    const QByteArrayView firsts = text.first(std::max<qsizetype>(0, text.size() - distance));
+    const auto skip = [&](qsizetype &place) {
+        return skipWhile<false>(firsts, place, [&](ByteVector bytes) {
+            ByteVector later;
+            std::memcpy(&later, text.data() + place + distance, sizeof later);
+            return matches(bytes, later);
+        });
+    };
+    if (skip(at))
+        return at;
+    if (qsizetype last = firsts.size() - qsizetype{sizeof(ByteVector)}; last >= 0) {
+        skip(last);
+        at = std::max(at, last);
+    }
+    while (at < firsts.size() && matches(uchar(text[at]), uchar(text[at + distance])) == 0)
+        ++at;
+    return at < firsts.size() ? at : text.size();
+}
+
 /// Which bytes lie in a range. Compares with sign, which takes one instruction.
 Q_ALWAYS_INLINE auto areBetween(ByteVector bytes, char first, char last)
 {

@@ -17,7 +17,7 @@ TEST(LastLetters, AcceptEverySpellingOfAnEnding)
 
 TEST(LastLetters, RuleOutOtherNames)
 {
-    for (const char *name : {"", "12", "a", "id", "rd", "request_id", "standard", "passwords"})
+    for (const char *name : {"", "12", "a", "id", "rd", "request_id", "standard", "passwords", "ord", "record"})
         EXPECT_FALSE(Endings.mayEnd(name)) << name;
 }
 

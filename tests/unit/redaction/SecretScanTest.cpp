@@ -308,6 +308,22 @@ TEST(SecretScan, EndsWordsAtTheSameByteWithAndWithoutVectors)
     }
 }
 
+TEST(SecretScan, FindsAPairOfBytesAtEveryPlace)
+{
+    const auto isPair = [](auto first, auto last) { return (first == 'x') & (last == 'y'); };
+    for (const qsizetype distance : {1, 10}) {
+        for (qsizetype size = 0; size < 50; ++size) {
+            ASSERT_EQ(firstPair(QByteArray(size, 'x'), 0, distance, isPair), size);
+            for (qsizetype at = 0; at + distance < size; ++at) {
+                QByteArray text(size, 'x');
+                text[at + distance] = 'y';
+                for (qsizetype from = 0; from <= size; ++from)
+                    ASSERT_EQ(firstPair(text, from, distance, isPair), from <= at ? at : size);
+            }
+        }
+    }
+}
+
 // The links and sentences are those of Mattermost's server; `%1` is an id or a token.
 TEST(SecretScan, HidesTheIdsOfMattermostThatGrantAccess)
 {
