@@ -425,8 +425,10 @@ std::vector<Finding> Stabilizer::toldFindings() const
 /// What people are told of, with what follows from it.
 std::vector<Finding> Stabilizer::stableFindings(const ClusterState &state) const
 {
-    const std::vector<int> nameRanks = nameRanksOf(*state.file);
     std::vector<Finding> told = toldFindings();
+    if (told.empty() && m_effects.empty())
+        return told;
+    const std::vector<int> nameRanks = nameRanksOf(*state.file);
     sortFindings(told, nameRanks);
     if (m_effects.empty())
         return told;

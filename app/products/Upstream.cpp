@@ -32,7 +32,7 @@ constexpr qsizetype LongestHint = 255;
 /// failed, so the last one answered. In `nodes/app1`, `app1|Zk3` and `http://app1:8065`, the server is the later part.
 void addHints(QStringList &hints, const QByteArray &value)
 {
-    if (value.size() > 4 * LongestHint)
+    if (value.isEmpty() || value.size() > 4 * LongestHint)
         return;
     const QString last = QString::fromLatin1(value).section(u',', -1).section(u" : "_s, -1).trimmed();
     static const QRegularExpression Separators(u"[/|;=\\s]+"_s);
