@@ -60,16 +60,14 @@ ReplayCommand::Outcome ReplayCommand::readThrough() const
     }
     Replay &replay = *opened.value();
     ChangeLines lines(m_invocation);
-    while (true) {
-        const Result<bool> went = replay.next();
-        if (!went) {
-            outcome.complaint = went.error().message;
-            return outcome;
-        }
-        if (!went.value())
-            break;
+    const Result<bool> went = replay.next([&] {
         if (std::optional<QString> line = lines.lineFor(*replay.state(), m_terminal.out))
             outcome.lines.append(*std::move(line));
+        return true;
+    });
+    if (!went) {
+        outcome.complaint = went.error().message;
+        return outcome;
     }
     if (lines.hasSpoken())
         outcome.status = exitStatus(stableOf(*replay.state()).state);

@@ -39,23 +39,35 @@ public:
     /// Reads to the end. False if skimming led to another state than the watch had.
     Result<bool> run()
     {
-        for (bool hasSkimmed = false;;) {
+        bool hasSkimmed = false;
+        bool isAstray = false;
+        // Returns whether the very next moment is wanted.
+        const auto arrive = [&] {
             const ClusterStatePtr state = m_replay.state();
-            m_stride = state ? strideAt(state->utc) : 0;
-            if (state && hasSkimmed && differsFromRecorded(*state))
-                return false;
-            Result<bool> went = m_stride > 0 ? m_replay.skim(state->utc.addMSecs(m_stride)) : false;
-            if (went && !went.value()) {
-                m_stride = 0;
-                went = m_replay.next();
+            hasSkimmed |= m_stride > 0;
+            take(*state);
+            isAstray = hasSkimmed && differsFromRecorded(*state);
+            m_stride = std::max<qint64>(0, strideAt(state->utc));
+            return !isAstray && m_stride == 0;
+        };
+        while (!isAstray) {
+            if (m_stride > 0) {
+                const Result<bool> skimmed = m_replay.skim(m_replay.state()->utc.addMSecs(m_stride));
+                if (!skimmed)
+                    return false;
+                if (skimmed.value()) {
+                    arrive();
+                    continue;
+                }
             }
+            m_stride = 0;
+            const Result<bool> went = m_replay.next(arrive);
             if (!went)
-                return m_stride > 0 ? Result<bool>(false) : went.error();
+                return went.error();
             if (!went.value())
                 return true;
-            hasSkimmed |= m_stride > 0;
-            take(*m_replay.state());
         }
+        return false;
     }
 
     ReplayedHistory finish()

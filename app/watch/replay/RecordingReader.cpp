@@ -202,25 +202,27 @@ private:
     /// been read.
     bool readOn(const QDeadlineTimer &deadline, const QDateTime &last)
     {
-        while (!m_isAllRead) {
-            const QDateTime before = m_through->state()->utc;
-            const Result<bool> went = m_through->next(last);
+        QDateTime before = m_through->state()->utc;
+        const auto take = [&] {
+            const ClusterStatePtr state = m_through->state();
+            std::ranges::move(activityFigures(*state, std::exchange(before, state->utc)),
+                              std::back_inserter(m_samples));
+            std::ranges::move(m_finder.take(*state), std::back_inserter(m_events));
+            if (m_places.empty() || m_places.rbegin()->first.msecsTo(state->utc) >= m_spacing.count())
+                keepPlace();
+            return state->utc >= last || (!deadline.hasExpired() && m_samples.size() < LargestBatch);
+        };
+        if (!m_isAllRead) {
+            const Result<bool> went = m_through->next(last, take);
             if (!went) {
                 breakOff(went.error().message);
                 return true;
             }
-            if (!went.value()) {
-                m_isAllRead = last >= m_end;
-                break;
-            }
-            std::ranges::move(activityFigures(*m_through->state(), before), std::back_inserter(m_samples));
-            std::ranges::move(m_finder.take(*m_through->state()), std::back_inserter(m_events));
-            if (m_places.empty() || m_places.rbegin()->first.msecsTo(m_through->state()->utc) >= m_spacing.count())
-                keepPlace();
-            if (m_through->state()->utc < last && (deadline.hasExpired() || m_samples.size() >= LargestBatch)) {
+            if (went.value()) {
                 tellProgress(false);
                 return false;
             }
+            m_isAllRead = last >= m_end;
         }
         tellProgress(m_isAllRead);
         return true;
@@ -264,16 +266,12 @@ private:
         m_wish->utc = std::min(m_wish->utc, m_end); // the recording may have turned out shorter
         if (!std::exchange(m_isLookingSet, true))
             setOut();
-        while (true) {
-            const Result<bool> went = m_looking->next(m_wish->utc);
-            if (!went || !went.value()) {
-                arrive();
-                return;
-            }
+        const Result<bool> went = m_looking->next(m_wish->utc, [&] {
             keepNear();
-            if (deadline.hasExpired())
-                return;
-        }
+            return !deadline.hasExpired();
+        });
+        if (!went || !went.value())
+            arrive();
     }
 
     /// Jumps to the best position to start from.

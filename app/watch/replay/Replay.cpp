@@ -50,6 +50,9 @@ enum Column {
 
 using recording::damaged;
 
+/// How many moments are read with one statement. Starting one takes longer than reading a moment.
+constexpr int MomentsAtOnce = 256;
+
 Error cancelled()
 {
     return {u"recording.cancelled"_s, u"reading the recording was cancelled"_s};
@@ -322,10 +325,9 @@ struct Replay::Private : Replay::Place, recording::Extent
         keeper->build([] { return false; });
         isFresh = false;
         for (Target &target : targets) {
-            if (target.later.empty())
-                continue;
-            target.later.merge(target.answers); // keeps the newer entry for each probe
-            target.answers = std::exchange(target.later, {});
+            for (const auto &[probe, id] : target.later)
+                target.answers[probe] = id;
+            target.later.clear();
         }
         return keeper->state({.file = file,
                               .isPaused = (flags & WasPaused) != 0,
@@ -336,9 +338,10 @@ struct Replay::Private : Replay::Place, recording::Extent
                               .utc = when});
     }
 
-    /// Processes entries up to and including the next moment, unless that is after `last`. All statements are closed
-    /// before returning; an open one would keep the program that is still recording from ever truncating its log.
-    Result<bool> advance(qint64 last, const QString &condition = {})
+    /// Processes entries up to and including the next moment, unless that is after `last`; again while `goesOn`.
+    /// All statements are closed now and then, and before returning; an open one would keep the program that is still
+    /// recording from ever truncating its log.
+    Result<bool> advance(qint64 last, const QString &condition = {}, const std::function<bool()> &goesOn = {})
     {
         const QString statement = columns() + u"WHERE id > ? %1 ORDER BY id"_s.arg(condition);
         if (!following || following->lastQuery() != statement) {
@@ -348,10 +351,14 @@ struct Replay::Private : Replay::Place, recording::Extent
         }
         QSqlQuery &entries = *following;
         const auto finish = qScopeGuard([&entries] { entries.finish(); });
-        entries.bindValue(0, taken);
-        if (!entries.exec())
+        const auto start = [&] {
+            entries.finish();
+            entries.bindValue(0, taken);
+            return entries.exec();
+        };
+        if (!start())
             return unreadable();
-        while (entries.next()) {
+        for (qint64 moments = 0; entries.next();) {
             if ((stop && stop()) || entries.value(IdColumn).toLongLong() <= taken)
                 return unreadable();
             const qint64 utc = entries.value(UtcColumn).toLongLong();
@@ -376,7 +383,10 @@ struct Replay::Private : Replay::Place, recording::Extent
                 if ((flags & LeadsIn) != 0)
                     continue;
                 state = std::move(next);
-                return true;
+                if (!goesOn || !goesOn())
+                    return true;
+                if (++moments % MomentsAtOnce == 0 && !start())
+                    return unreadable();
             }
         }
         if (entries.lastError().isValid() || isDamaged)
@@ -462,14 +472,14 @@ QDateTime Replay::end() const
     return d->end;
 }
 
-Result<bool> Replay::next()
+Result<bool> Replay::next(const std::function<bool()> &goesOn)
 {
-    return d->advance(std::numeric_limits<qint64>::max());
+    return d->advance(std::numeric_limits<qint64>::max(), {}, goesOn);
 }
 
-Result<bool> Replay::next(const QDateTime &last)
+Result<bool> Replay::next(const QDateTime &last, const std::function<bool()> &goesOn)
 {
-    return d->advance(last.toMSecsSinceEpoch());
+    return d->advance(last.toMSecsSinceEpoch(), {}, goesOn);
 }
 
 Result<bool> Replay::skim(const QDateTime &last)
@@ -488,13 +498,9 @@ Result<void> Replay::seek(const QDateTime &utc)
         if (!first)
             return first.error();
     }
-    while (true) {
-        const Result<bool> went = next(utc);
-        if (!went)
-            return went.error();
-        if (!went.value())
-            return {};
-    }
+    if (const Result<bool> went = next(utc, [] { return true; }); !went)
+        return went.error();
+    return {};
 }
 
 ClusterStatePtr Replay::state() const

@@ -52,10 +52,11 @@ public:
     QDateTime end() const;
 
     /// Advances to the next moment at which the watch had a new state. Returns false at the end. After an error, the
-    /// rest cannot be read, and state() is the last one before it.
-    Result<bool> next();
+    /// rest cannot be read, and state() is the last one before it. With `goesOn`, it calls that at each moment and
+    /// advances again while it returns true, which is quicker than a loop. `goesOn` must not move this replay.
+    Result<bool> next(const std::function<bool()> &goesOn = {});
     /// The same, but also returns false if the next moment is after `last`.
-    Result<bool> next(const QDateTime &last);
+    Result<bool> next(const QDateTime &last, const std::function<bool()> &goesOn = {});
     /// Advances to the last moment up to `last`, reading only the newest answer of each probe on the way.
     Result<bool> skim(const QDateTime &last);
     /// Goes to the board at that moment: the last state that is not later, or the first one. Going back

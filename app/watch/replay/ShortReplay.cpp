@@ -18,12 +18,8 @@ Result<RecordedMoment> ShortReplay::read(const QDateTime &utc, TargetId target)
             return opened.error();
         replay = std::move(opened).value();
     }
-    for (bool hasMore = true; hasMore;) {
-        const Result<bool> went = replay->next(utc);
-        if (!went)
-            return went.error();
-        hasMore = went.value();
-    }
+    if (const Result<bool> went = replay->next(utc, [] { return true; }); !went)
+        return went.error();
     auto answers = replay->lastAnswers(target);
     if (!answers)
         return answers.error();

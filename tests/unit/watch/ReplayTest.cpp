@@ -94,6 +94,29 @@ TEST_F(ReplayTest, GivesEverySnapshotOfTheWatch)
     EXPECT_TRUE(replay.state()->isFirstSweep);
 }
 
+TEST_F(ReplayTest, GivesTheSameSnapshotsWhenItReadsManyAtOnce)
+{
+    record();
+    m_clock.advance(20min);
+    end();
+    ASSERT_GT(m_seen.size(), 300U) << "more than one statement reads";
+    auto opened = Replay::open(m_path);
+    ASSERT_TRUE(opened) << opened.error().message.toStdString();
+    Replay &replay = *opened.value();
+    std::vector<QStringList> replayed;
+    const auto take = [&] {
+        replayed.push_back(outlineOf(*replay.state()));
+        return replayed.size() != 10;
+    };
+    EXPECT_TRUE(replay.next(take).value());
+    ASSERT_EQ(replayed.size(), 10U);
+    EXPECT_FALSE(replay.next(m_middle, take).value());
+    EXPECT_LE(replay.state()->utc, m_middle);
+    EXPECT_FALSE(replay.next(take).value());
+    replayed.erase(replayed.begin()); // made before anybody listened
+    EXPECT_EQ(replayed, m_seen);
+}
+
 TEST_F(ReplayTest, PlannedWorkIsAsCalmAsItWasLive)
 {
     m_recorder = std::make_unique<FlightRecorder>(m_path, FlightRecorder::Options{});
