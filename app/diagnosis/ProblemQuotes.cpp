@@ -182,10 +182,9 @@ private:
             return !group.quote.isMinor && group.moments >= 3 && group.readAt - group.last < Minute &&
                    (group.readAt - first) / group.moments < Minute / 3;
         // An error may be back for the second time.
-        const bool hadEnded = !group.quote.isMinor && m_began - group.lastBefore > Minute &&
-                              m_began - group.lastBefore > 10 * (group.lastBefore - group.firstBefore) /
-                                                               std::max<qint64>(group.momentsBefore, 1) &&
-                              group.momentsBefore >= 5;
+        const bool hadEnded =
+            !group.quote.isMinor && group.momentsBefore >= 5 && m_began - group.lastBefore > Minute &&
+            m_began - group.lastBefore > 10 * (group.lastBefore - group.firstBefore) / group.momentsBefore;
         const double usual = group.before == 0 || hadEnded
                                  ? 0
                                  : double(group.momentsBefore) * double(group.readAt - m_began) /
