@@ -60,7 +60,8 @@ def option_faults(usages):
         yield from compare(f'commands.md, {command}', listed, set(OPTION.findall(usage.partition('Options:')[2])))
         for option, since in (own if command else common).items():
             name = f'help/{command or "rollcall"}.txt'
-            first = first_release(lambda old: (old / name).exists() and option in OPTION.findall((old / name).read_text()))
+            first = first_release(lambda old: any(option in OPTION.findall(each.read_text())
+                                                  for each in old.glob(name)))
             if since != first:
                 yield f'commands.md, {command}: {option} came with {first}'
     procedures = re.findall(r'^  ([a-z-]+) ', usages['guide'].partition('Procedures:')[2].partition('\n\n')[0], re.M)
