@@ -17952,10 +17952,6 @@ down oder nur Sekunden Laufzeit: Lesen Sie sein Log; run: Binden Sie Port {port}
         <translation>Sonst erzeugt jeder Rails- und Sidekiq-Host eigene Schlüssel und kann nicht entschlüsseln, was die anderen speichern. Sichern Sie auf jedem /etc/gitlab/gitlab-secrets.json und ergänzen Sie dann die Einträge active_record_encryption_* dieses Knotens.</translation>
     </message>
     <message>
-        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
-        <translation>Aktivieren Sie pausierte Runner wieder. Testen Sie dann Anmeldung, Klonen und Push. /etc/gitlab/skip-auto-reconfigure bleibt auf jedem Host: Bis Sie die Datei entfernen, entfallen bei einem neuen Paket Sicherung, Migration und Neustart.</translation>
-    </message>
-    <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>Die anderen Teile von GitLab auf seinem Host laufen weiter.</translation>
     </message>
@@ -20662,6 +20658,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
         <translation>{file} enthält nach {time} UTC keine erfolgreichen Anfragen mehr, wohl aber die üblichen Fehler; womöglich werden seitdem nur Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>Aktivieren Sie pausierte Runner wieder. Testen Sie dann Anmeldung, Klonen und Push. /etc/gitlab/skip-auto-reconfigure bleibt auf jedem Host: Bis Sie die Datei entfernen, entfallen bei einem neuen Paket Sicherung, Migration und Neustart. Falls Sie /etc/gitlab/skip-auto-backup angelegt haben, entfernen Sie die Datei jetzt.</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>Aktivieren Sie pausierte Runner wieder. Testen Sie dann Anmeldung, Klonen und Push. Falls Sie /etc/gitlab/skip-auto-backup angelegt haben, entfernen Sie die Datei jetzt.</translation>
     </message>
 </context>
 <context>

@@ -17952,10 +17952,6 @@ down, o solo segundos en marcha: lea su registro; run: en gitlab.rb, abra el pue
         <translation>De lo contrario, cada host de Rails y Sidekiq genera sus propias claves y no puede descifrar lo que guardan los demás. Guarde una copia de /etc/gitlab/gitlab-secrets.json en cada uno y añada las entradas active_record_encryption_* de este nodo.</translation>
     </message>
     <message>
-        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
-        <translation>Reanude los runners en pausa. Luego inicie sesión, clone y haga un push. /etc/gitlab/skip-auto-reconfigure permanece en cada host: hasta que lo elimine, un paquete nuevo no hace copia de seguridad, ni migra, ni reinicia.</translation>
-    </message>
-    <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>Las demás partes de GitLab en su host siguen funcionando.</translation>
     </message>
@@ -20662,6 +20658,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
         <translation>{file} no contiene solicitudes correctas después de {time} UTC, pero sí los errores habituales, así que quizá solo registre errores desde entonces</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>Reanude los runners en pausa. Luego inicie sesión, clone y haga un push. /etc/gitlab/skip-auto-reconfigure permanece en cada host: hasta que lo elimine, un paquete nuevo no hace copia de seguridad, ni migra, ni reinicia. Si creó /etc/gitlab/skip-auto-backup, elimínelo ahora.</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>Reanude los runners en pausa. Luego inicie sesión, clone y haga un push. Si creó /etc/gitlab/skip-auto-backup, elimínelo ahora.</translation>
     </message>
 </context>
 <context>

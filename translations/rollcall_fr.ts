@@ -17952,10 +17952,6 @@ down, ou actif depuis quelques secondes&#xa0;: lisez son journal&#xa0;; run&#xa0
         <translation>Sinon, chaque hôte Rails ou Sidekiq crée ses propres clés et ne peut pas déchiffrer ce que stockent les autres. Sauvegardez /etc/gitlab/gitlab-secrets.json sur chacun, puis ajoutez-y les entrées active_record_encryption_* de ce nœud.</translation>
     </message>
     <message>
-        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
-        <translation>Relancez les runners en pause. Puis connectez-vous, clonez et poussez. /etc/gitlab/skip-auto-reconfigure reste sur chaque hôte&#xa0;: tant que vous ne le supprimez pas, un nouveau paquet ne fait ni sauvegarde, ni migration, ni redémarrage.</translation>
-    </message>
-    <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>Les autres composants de GitLab sur son hôte continuent de fonctionner.</translation>
     </message>
@@ -20662,6 +20658,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
         <translation>{file} ne contient plus de requête réussie après {time} UTC alors que les erreurs habituelles continuent&#xa0;; il se peut que seules les erreurs soient journalisées depuis</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>Relancez les runners en pause. Puis connectez-vous, clonez et poussez. /etc/gitlab/skip-auto-reconfigure reste sur chaque hôte&#xa0;: tant que vous ne le supprimez pas, un nouveau paquet ne fait ni sauvegarde, ni migration, ni redémarrage. Si vous avez créé /etc/gitlab/skip-auto-backup, supprimez-le maintenant.</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>Relancez les runners en pause. Puis connectez-vous, clonez et poussez. Si vous avez créé /etc/gitlab/skip-auto-backup, supprimez-le maintenant.</translation>
     </message>
 </context>
 <context>

@@ -17743,10 +17743,6 @@ down、または稼働時間が数秒: ログを読みます。run: gitlab.rbで
         <translation>コピーしないと、RailsとSidekiqの各ホストが独自の鍵を生成し、他のホストが保存した内容を復号できなくなります。各ホストで/etc/gitlab/gitlab-secrets.jsonを退避してから、このノードのactive_record_encryption_*の項目を追加してください。</translation>
     </message>
     <message>
-        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts.</source>
-        <translation>一時停止した Runner を再開し、サインイン、クローン、プッシュを試してください。/etc/gitlab/skip-auto-reconfigureは各ホストに残ります。削除するまでは、新しいパッケージを入れてもバックアップ、マイグレーション、再起動は行われません。</translation>
-    </message>
-    <message>
         <source>The other parts of GitLab on its host keep running.</source>
         <translation>同じホスト上のGitLabの他の部分は動作を続けます。</translation>
     </message>
@@ -20429,6 +20425,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>{file} has no successes after {time} UTC, while its usual errors go on, so it may hold only errors from then on</source>
         <translation>{file} には {time} UTC 以降、成功したリクエストがなく、通常のエラーだけが続いています。それ以降はエラーのみを記録している可能性があります</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. /etc/gitlab/skip-auto-reconfigure stays on each host: until you remove it, a new package neither backs up, migrates nor restarts. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>一時停止した Runner を再開し、サインイン、クローン、プッシュを試してください。/etc/gitlab/skip-auto-reconfigureは各ホストに残ります。削除するまでは、新しいパッケージを入れてもバックアップ、マイグレーション、再起動は行われません。/etc/gitlab/skip-auto-backupを作成した場合は、ここで削除してください。</translation>
+    </message>
+    <message>
+        <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
+        <translation>一時停止した Runner を再開し、サインイン、クローン、プッシュを試してください。/etc/gitlab/skip-auto-backupを作成した場合は、ここで削除してください。</translation>
     </message>
 </context>
 <context>

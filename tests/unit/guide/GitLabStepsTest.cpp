@@ -101,8 +101,12 @@ TEST_F(GitLabSteps, RolesTakeTheirTurnsAndChangesAreMadeByHand)
 TEST_F(GitLabSteps, SeveralHostsAreAskedAboutPgBouncerBeforeAnyBackup)
 {
     run(u"18.2.8-ee"_s, {u"rails"_s, u"rails"_s});
-    for (const QString &procedure : {u"upgrade"_s, u"upgrade-with-downtime"_s})
-        EXPECT_THAT(ids(to(u"18.3.6"_s, procedure)), HasSubstr("all.fetch app1.avoid-pgbouncer app1.save"));
+    for (const QString &procedure : {u"upgrade"_s, u"upgrade-with-downtime"_s}) {
+        const Preparation made = to(u"18.3.6"_s, procedure);
+        ASSERT_THAT(ids(made), HasSubstr("all.fetch app1.avoid-pgbouncer app1.save"));
+        EXPECT_THAT(made.steps->value().step(u"try"_s)->why.english().toStdString(),
+                    HasSubstr("skip-auto-backup, remove it now"));
+    }
 }
 
 // gitlab-ctl has restart-except only from 17.2.
