@@ -18,12 +18,18 @@ namespace {
 /// Replaces spaces by line breaks. Qt's own wrapping would also break after the hyphen of an option.
 QString brokenAtSpaces(const QString &code, const QFontMetricsF &metrics, int room)
 {
+    const qreal space = metrics.horizontalAdvance(u' ');
     QString text;
+    qreal used = 0;
     for (const QString &word : code.split(u' ')) {
-        const QString start = word.section(u'\n', 0, 0);
-        if (!text.isEmpty() && metrics.horizontalAdvance(text.mid(text.lastIndexOf(u'\n') + 1) + start) > room - 2)
+        const qreal start = metrics.horizontalAdvance(word.left(word.indexOf(u'\n')));
+        if (!text.isEmpty() && used + start > room - 2) {
             text.back() = u'\n';
+            used = 0;
+        }
         text += word + u' ';
+        const qsizetype lastBreak = word.lastIndexOf(u'\n');
+        used = space + (lastBreak < 0 ? used + start : metrics.horizontalAdvance(word.mid(lastBreak + 1)));
     }
     return text.chopped(1);
 }
