@@ -88,8 +88,8 @@ public:
           m_findings(findings),
           m_phrases(wording.language(), state.file.get())
     {
-        std::erase_if(m_findings,
-                      [&state](const Finding &each) { return Regression::isOutOfReach(each, state.findings); });
+        const std::vector<Finding> drained = Regression::drainedIn(state.findings);
+        std::erase_if(m_findings, [&drained](const Finding &each) { return Regression::isOutOfReach(each, drained); });
         for (const TargetStatePtr &target : state.targets) {
             if (countsForUsers(*state.file, target->id))
                 count(target->facts);

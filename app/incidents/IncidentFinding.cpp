@@ -2,19 +2,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/IncidentFinding.h"
 
+#include <QMultiHash>
+
 namespace rollcall {
 
 std::optional<Finding> findingOf(const ClusterFile &file, const Incident &incident)
 {
     Finding finding{incident.code, incident.severity, {}, incident.evidence, incident.openedAt};
+    QMultiHash<QString, TargetId> ids;
+    for (int i = 0; i < file.targetCount(); ++i)
+        ids.insert(file.targetName(TargetId{i}), TargetId{i});
     for (const QString &name : incident.targets) {
-        for (int i = 0; i < file.targetCount(); ++i) {
-            if (file.targetName(TargetId{i}) == name)
-                finding.targets.push_back(TargetId{i});
-        }
+        if (ids.count(name) != 1)
+            return std::nullopt;
+        finding.targets.push_back(ids.value(name));
     }
-    if (finding.targets.size() != static_cast<std::size_t>(incident.targets.size()))
-        return std::nullopt;
     return finding;
 }
 

@@ -198,9 +198,10 @@ void IncidentTrack::noteEffect(const ClusterState &state, const Finding &finding
     for (const QString &each : kin)
         m_effectsAt[each] = state.utc.toMSecsSinceEpoch();
     auto known = std::ranges::find_if(incident.effects, [&](const Incident &each) {
-        return each.code == finding.code && subjectOf(each.evidence) == subjectOf(finding) &&
+        return each.code == finding.code &&
                (isShared(each.code) || finding.targets.empty() ||
-                each.targets.contains(state.file->targetName(finding.targets.front())));
+                each.targets.contains(state.file->targetName(finding.targets.front()))) &&
+               subjectOf(each.evidence) == subjectOf(finding);
     });
     if (known == incident.effects.end()) {
         if (incident.effects.size() >= MostEffects)

@@ -219,8 +219,9 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
              (type.product == stable.file->product && stable.activities && stable.activities->log)))
             activities.push_back(unjudged(stable, type, products.at(type.product)));
     }
+    const std::vector<Finding> drained = Regression::drainedIn(stable.findings);
     for (const Finding &finding : stable.findings) {
-        if (Regression::isOutOfReach(finding, stable.findings))
+        if (Regression::isOutOfReach(finding, drained))
             continue;
         const bool isHeldInUse = finding.code == Code::UpgradeHeld && !finding.evidence.contains(u"checking") &&
                                  std::ranges::count(stable.plannedWork.drains, finding.evidence[u"on"][0].toString(),

@@ -52,11 +52,20 @@ bool Regression::explains(const Finding &held, const Finding &other)
            (worse == u"failures" && (other.code == Code::ErrorsHigh || other.code == Code::ErrorsAbovePeers));
 }
 
-bool Regression::isOutOfReach(const Finding &other, const std::vector<Finding> &all)
+std::vector<Finding> Regression::drainedIn(const std::vector<Finding> &all)
 {
-    return other.code != Code::UpgradeHeld && std::ranges::any_of(all, [&other](const Finding &held) {
-               return held.code == Code::UpgradeHeld && held.evidence.contains(u"drained") && !other.targets.empty() &&
-                      std::ranges::includes(held.targets, other.targets) && explains(held, other);
+    std::vector<Finding> drained;
+    std::ranges::copy_if(all, std::back_inserter(drained), [](const Finding &each) {
+        return each.code == Code::UpgradeHeld && each.evidence.contains(u"drained");
+    });
+    return drained;
+}
+
+bool Regression::isOutOfReach(const Finding &other, const std::vector<Finding> &drained)
+{
+    return other.code != Code::UpgradeHeld && std::ranges::any_of(drained, [&other](const Finding &held) {
+               return !other.targets.empty() && std::ranges::includes(held.targets, other.targets) &&
+                      explains(held, other);
            });
 }
 

@@ -13,7 +13,9 @@ struct Regression
     /// Whether the other finding shows the same trouble.
     static bool explains(const Finding &held, const Finding &other);
     /// Whether the other finding only shows the trouble of a held node that is drained, so that no user meets it.
-    static bool isOutOfReach(const Finding &other, const std::vector<Finding> &all);
+    static bool isOutOfReach(const Finding &other, const std::vector<Finding> &drained);
+    /// The holds whose node was taken out of the proxy.
+    static std::vector<Finding> drainedIn(const std::vector<Finding> &all);
     /// A sentence with what is worse and by how much.
     static QString reason(const Phrases &phrases, const QJsonObject &evidence);
 
