@@ -9,7 +9,7 @@ option(ROLLCALL_QUICK_BUILD "Use clang, mold and ccache if installed, and optimi
 if(ROLLCALL_QUICK_BUILD AND NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   find_program(CMAKE_CXX_COMPILER NAMES clang++ c++ REQUIRED) # clang builds Rollcall faster than g++
 endif()
-project(rollcall VERSION 0.6.0 LANGUAGES CXX)
+project(rollcall VERSION 0.7.0 LANGUAGES CXX)
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set_property(CACHE CMAKE_BUILD_TYPE PROPERTY VALUE Release)
 endif()
