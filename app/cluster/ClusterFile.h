@@ -85,6 +85,8 @@ struct InstallSettings
     QString config = {};  ///< where the configuration is kept, `file` or `database`; empty: the former
 
     QStringList composeFiles = {}; ///< with them, `service` names a service of Docker Compose
+    QString composeProject = {};   ///< empty: the name that Compose derives from the files
+    QString composeEnvFile = {};   ///< empty: `.env` beside the first file
     bool operator==(const InstallSettings &) const = default;
 };
 
