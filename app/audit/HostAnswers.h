@@ -28,6 +28,7 @@ public:
         QString proxyFault;     ///< English; why the nginx configuration could not be read
         QStringList others;     ///< hosts whose output was skipped: the text was to be from another one
         bool isWithout = false; ///< contained recognised lines, but nothing says which host they belong to
+        QStringList incomplete; ///< hosts whose output was cut short or wrapped; their installation stays unknown
     };
 
     /// Adds command output, from one host or from several in a row. The marker lines that hostCommand() prints assign
@@ -55,7 +56,7 @@ private:
 /// The node's machine, with the data folder that its configuration names.
 HostMachine machineOf(const TargetState &node, const QString &jumpHost);
 
-/// A bash one-liner for the node's host that prints everything the audit needs from it. It only reads, works without
+/// A bash command for the node's host that prints everything the audit needs from it. It only reads, works without
 /// root and prints no secrets.
 QString hostCommand(const TargetState &node);
 

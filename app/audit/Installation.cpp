@@ -49,28 +49,59 @@ void addServer(std::vector<Installation::Server> &servers, const QStringList &pa
 void addContainer(std::vector<Installation::Container> &containers, const QStringList &parts)
 {
     static const QRegularExpression Image(u"(\\A|/)mattermost(-[a-z-]*edition|-prod-app)?(:|@|\\z)"_s);
-    if (!nameIn(parts.value(0)).isEmpty() && containers.size() < MostServers)
-        containers.push_back({parts[0], parts.value(1).contains(Image) && parts.value(2) == "running"_L1,
-                              nameIn(parts.value(3)), parts.value(4).split(u',', Qt::SkipEmptyParts)});
+    if (nameIn(parts.value(0)).isEmpty() || containers.size() >= MostServers)
+        return;
+    const QStringList files = parts.value(4).split(u',', Qt::SkipEmptyParts);
+    QStringList envFiles = parts.value(6).split(u',', Qt::SkipEmptyParts);
+    // Some versions of Compose also record the default, and the first ones recorded relative paths.
+    if (envFiles == QStringList{files.value(0).section(u'/', 0, -2) + u"/.env"_s} || !parts.value(6).startsWith(u'/'))
+        envFiles.clear();
+    containers.push_back({parts[0], parts.value(1).contains(Image) && parts.value(2) == "running"_L1,
+                          nameIn(parts.value(3)), files, nameIn(parts.value(5)), envFiles});
 }
 
-/// The lines about where the data is. Of each setting, the first counts: variables come before the file.
+/// The lines about the server's files.
+bool takeFiles(Installation &seen, const QString &key, const QString &value)
+{
+    static const QMap<QString, QString Installation::*> Paths{
+        {u"configFile"_s, &Installation::configFile},           {u"configFolder"_s, &Installation::configFolder},
+        {u"dataFolder"_s, &Installation::dataFolder},           {u"pluginFolder"_s, &Installation::pluginFolder},
+        {u"webPluginFolder"_s, &Installation::webPluginFolder}, {u"workFolder"_s, &Installation::workFolder}};
+    if (Paths.contains(key))
+        seen.*Paths[key] = value.startsWith(u'/') ? value : QString();
+    else if (key == "store"_L1)
+        seen.fileStore = nameIn(value);
+    else if (key == "dataSetting"_L1)
+        seen.dataSetting = value;
+    else
+        return false;
+    return true;
+}
+
+/// The lines about the tools that commands rely on.
+bool takeTools(Installation &seen, const QString &key, const QString &value)
+{
+    if (key == "project"_L1)
+        seen.composeProject = nameIn(QString(value).remove(u'"'));
+    else if (key == "engine"_L1)
+        seen.isDockerRootless = value.contains("name=rootless"_L1);
+    else if (key == "sudo"_L1)
+        seen.isSudoRefused = value == "refused"_L1;
+    else if (key == "debian"_L1)
+        seen.hasDebianTools = !value.isEmpty();
+    else
+        return false;
+    return true;
+}
+
+/// The lines about where the data is.
 bool takePlace(Installation &seen, const QString &key, const QString &value)
 {
     const QStringList parts = value.split(u'|');
-    static const QMap<QString, QString> Settings{{u"store"_s, u"FileSettings.DriverName"_s},
-                                                 {u"uploads"_s, u"FileSettings.Directory"_s},
-                                                 {u"plugins"_s, u"PluginSettings.Directory"_s},
-                                                 {u"webPlugins"_s, u"PluginSettings.ClientDirectory"_s}};
-    if (Settings.contains(key)) {
-        if (!value.isEmpty() && !seen.settings.contains(Settings[key]))
-            seen.settings.insert(Settings[key], value);
-    } else if (key == "configured"_L1) {
-        if (seen.databaseName.isEmpty())
-            seen.take(u"Site.database="_s + value);
-    } else if (key == "mount"_L1) {
-        if (parts.size() == 3 && parts[2].startsWith(u'/') && seen.mounts.size() < 4 * MostServers)
-            seen.mounts.push_back({nameIn(parts[0]), parts[1], parts[2]});
+    if (key == "mount"_L1 || key == "plannedMount"_L1) {
+        std::vector<Installation::Mount> &mounts = key == "mount"_L1 ? seen.mounts : seen.plannedMounts;
+        if (parts.size() == 3 && parts[2].startsWith(u'/') && mounts.size() < 4 * MostServers)
+            mounts.push_back({nameIn(parts[0]), parts[1], parts[2]});
     } else if (key == "image"_L1) {
         if (seen.imageTags.size() < qsizetype(MostServers))
             seen.imageTags.insert(nameIn(parts[0]),
@@ -152,7 +183,8 @@ bool Installation::take(const QString &line)
         postgres = versionIn(parts.value(0));
         databaseMiB = sizeIn(parts.value(1));
     } else {
-        return key == "servers"_L1 || takePlace(*this, key, value);
+        return key == "servers"_L1 || takePlace(*this, key, value) || takeFiles(*this, key, value) ||
+               takeTools(*this, key, value);
     }
     return true;
 }

@@ -29,6 +29,8 @@ struct Installation
         bool runsProduct = false;
         QString service; ///< of Compose
         QStringList composeFiles;
+        QString project;
+        QStringList envFiles; ///< empty: `.env` beside the first file
         bool operator==(const Container &) const = default;
     };
 
@@ -69,15 +71,27 @@ struct Installation
     std::vector<Server> servers;
     std::optional<std::vector<Container>> containers; ///< those that may be meant
     bool isConfigInDatabase = false;
-    QString databaseHost;
+    QString databaseHost; ///< `localhost` for a socket
     QString databaseName;
     int databasePort = 0;
     QString postgres; ///< its version; only known if it runs on this host
     std::optional<qint64> databaseMiB;
-    /// `FileSettings.DriverName`, and the settings with folders, as the server sees those.
-    QMap<QString, QString> settings;
+    // These five are the host's paths with links resolved, also under Compose.
+    QString configFile;   ///< the one in use; empty if the configuration is in the database
+    QString configFolder; ///< the installation's own `config`
+    QString dataFolder;
+    QString pluginFolder;
+    QString webPluginFolder;
+    QString fileStore;   ///< `FileSettings.DriverName`
+    QString dataSetting; ///< `FileSettings.Directory` as it is written
+    QString workFolder;  ///< as the server sees it; relative folders begin there
     std::vector<Mount> mounts;
-    QMap<QString, QString> imageTags; ///< by service of Compose
+    std::vector<Mount> plannedMounts; ///< what Compose would make from its files now
+    QString composeProject;           ///< the one that commands reach with the cluster file's keys
+    bool isDockerRootless = false;
+    bool isSudoRefused = false;         ///< without a password
+    std::optional<bool> hasDebianTools; ///< `pg_lsclusters` and apt
+    QMap<QString, QString> imageTags;   ///< by service of Compose
     std::vector<Cluster> clusters;
     std::optional<Backup> lastBackup; ///< of those that Rollcall made
 

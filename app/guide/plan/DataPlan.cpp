@@ -80,25 +80,30 @@ DataPlan::Values DataPlan::folderValues() const
     Values values;
     if (isCompose())
         values = {{u"siteFolder"_s, composeFolder}, {u"filesFolder"_s, composeFolder + u"/volumes/app/mattermost"_s}};
-    const auto setting = [this](const QString &key, const QString &usual = {}) {
-        return m_facts.value(key, m_seen.settings.value(key, usual));
+    // What the host did not show is derived from the settings that the server reports.
+    const QDir work(m_seen.workFolder.isEmpty() ? install.path : m_seen.workFolder);
+    const auto place = [&](const QString &name, const QString &seen, const QString &written) {
+        const QString path = QDir::cleanPath(work.filePath(written));
+        const QString derived = isCompose() ? m_seen.mounted(install.service, path) : path;
+        if (!seen.isEmpty() || !derived.isEmpty())
+            values.insert(name, seen.isEmpty() ? derived : seen);
     };
-    const auto place = [&](const QString &name, const QString &written) {
-        const QString path = QDir::cleanPath(QDir(install.path).filePath(written));
-        const QString folder = isCompose() ? m_seen.mounted(install.service, path) : path;
-        if (!folder.isEmpty())
-            values.insert(name, folder);
-        return !folder.isEmpty();
-    };
-    const QString driver = setting(u"FileSettings.DriverName"_s);
-    const QString uploads = setting(u"FileSettings.Directory"_s);
+    const QString uploads = m_facts.value(u"FileSettings.Directory"_s);
+    place(u"configFolder"_s, m_seen.configFolder, install.path + u"/config"_s);
+    place(u"dataFolder"_s, m_seen.dataFolder, uploads.isEmpty() ? u"data"_s : uploads);
+    place(u"pluginFolder"_s, m_seen.pluginFolder, m_facts.value(u"PluginSettings.Directory"_s, u"plugins"_s));
+    place(u"webPluginFolder"_s, m_seen.webPluginFolder,
+          m_facts.value(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
+    const QString driver = m_facts.value(u"FileSettings.DriverName"_s, m_seen.fileStore);
     const bool isLocal = driver.isEmpty() || driver == "local"_L1;
-    const bool hasConfig = place(u"configFolder"_s, u"config"_s);
-    const bool hasData = place(u"dataFolder"_s, uploads.isEmpty() ? u"data"_s : uploads);
-    place(u"pluginFolder"_s, setting(u"PluginSettings.Directory"_s, u"plugins"_s));
-    place(u"webPluginFolder"_s, setting(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
+    const bool isDisputed = !uploads.isEmpty() && !m_seen.dataSetting.isEmpty() &&
+                            QDir::cleanPath(uploads) != QDir::cleanPath(m_seen.dataSetting);
+    const bool hasData = !m_seen.dataFolder.isEmpty() ||
+                         (!uploads.isEmpty() && !m_seen.workFolder.isEmpty() && values.contains(u"dataFolder"_s));
+    const bool hasConfig = !m_seen.configFolder.isEmpty() &&
+                           (m_seen.isConfigInDatabase || isWithin(m_seen.configFile, m_seen.configFolder));
     values.insert(u"hasUploads"_s, yesIf(isLocal));
-    values.insert(u"areFoldersSeen"_s, yesIf(hasConfig && (!isLocal || (hasData && !uploads.isEmpty()))));
+    values.insert(u"areFoldersSeen"_s, yesIf(hasConfig && (!isLocal || (hasData && !isDisputed))));
     return values;
 }
 

@@ -105,6 +105,8 @@ QString PlanReason::code() const
         return u"plan.other_installation"_s;
     case Kind::InstallationUnread:
         return u"plan.installation_unread"_s;
+    case Kind::NoRoot:
+        return u"plan.no_root"_s;
     case Kind::LittleRoom:
         return u"plan.little_room"_s;
     case Kind::CannotCopy:

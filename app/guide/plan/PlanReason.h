@@ -71,6 +71,7 @@ struct PlanReason
         LittleRoom,
         CannotCopy, ///< this site's data; `obstacle` says why
         Extent,     ///< what a backup, a restore or a database's upgrade covers
+        NoRoot,     ///< sudo is refused, or does not reach the Docker engine
     };
     /// Ascending.
     enum class Weight {

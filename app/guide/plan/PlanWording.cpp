@@ -285,6 +285,14 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP("Wording",
                                  "Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. "
                                  "The steps follow the cluster file, and check it before anything stops.");
+    case Kind::NoRoot:
+        return reason.weight == PlanReason::Weight::Refusal
+                   ? QT_TRANSLATE_NOOP(
+                         "Wording",
+                         "Docker on {node} is rootless. These steps use sudo, which would reach another engine.")
+                   : QT_TRANSLATE_NOOP("Wording",
+                                       "sudo on {node} does not work without a password, so Rollcall cannot run these "
+                                       "steps for you. Allow it (NOPASSWD), or follow them by hand.");
     case Kind::LittleRoom:
         return reason.values.value(u"path"_s).isEmpty()
                    ? QT_TRANSLATE_NOOP("Wording", "The dump may not fit: the database has {need} MB, and {free} MB are "

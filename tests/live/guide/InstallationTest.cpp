@@ -88,13 +88,13 @@ TEST_F(InstallationTest, TheDataOfAStoppedServerIsFound)
     m_isStopped = true;
     const QByteArray source = "postgres://mmuser:secret@localhost/talk";
     Installation seen = read(source);
-    EXPECT_EQ(QString(seen.databaseName + seen.settings.values().join(u' ')), u"talk/mnt/up loads local ./plugins");
+    EXPECT_EQ(QString(seen.databaseName + seen.fileStore), u"talklocal");
     EXPECT_TRUE(seen.ownCluster() && !seen.lastBackup);
     seen = read(source, {u"MM_FILESETTINGS_DRIVERNAME=amazons3"_s,
                          u"MM_SQLSETTINGS_DATASOURCE=\"postgres://mm:secret@db/chat\""_s});
-    EXPECT_EQ(QString(seen.databaseName + u' ' + seen.settings[u"FileSettings.DriverName"_s]), u"chat amazons3");
+    EXPECT_EQ(QString(seen.databaseName + u' ' + seen.fileStore), u"chat amazons3");
     EXPECT_FALSE(seen.ownCluster());
-    EXPECT_EQ(read(source, {u"MM_CONFIG=/etc/chat.json"_s}).settings.size(), 0);
+    EXPECT_EQ(read(source, {u"MM_CONFIG=/etc/chat.json"_s}).dataFolder, QString());
     seen = read(source, {u"MM_CONFIG=postgres://mm:secret@localhost:5544/chat"_s});
     EXPECT_TRUE(seen.isConfigInDatabase && seen.databasePort == 5544 && seen.databaseName == u"chat");
 }

@@ -13,14 +13,15 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 
-const QString OnDebian = u"Site.uploads=./data/\nSite.database=localhost|mattermost|\nSite.postgres=13.21|900\n"
-                         "Site.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main /var/log/13.log\n"_s;
+const QString OnDebian =
+    u"Site.configFolder=/opt/mattermost/config\nSite.configFile=/opt/mattermost/config/config.json\n"
+    "Site.dataFolder=/opt/mattermost/data\nSite.database=localhost|mattermost|\nSite.postgres=13.21|900\n"
+    "Site.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main /var/log/13.log\n"_s;
 const QString InCompose =
-    u"Site.uploads=./data/\nSite.database=db|mattermost|5432\nSite.postgres=13.21\nSite.image=db|mirror:5000/"
-    u"postgres:13.21-bookworm\n"
-    "Site.mount=db|/var/lib/postgresql/data|/srv/chat/volumes/db/data\nSite.mount=mattermost|/mattermost/config|/srv/"
-    "chat/config\n"
-    "Site.mount=mattermost|/mattermost/data|/mnt/uploads\n"_s;
+    u"Site.configFolder=/srv/chat/config\nSite.configFile=/srv/chat/config/config.json\nSite.dataFolder=/mnt/uploads\n"
+    "Site.database=db|mattermost|5432\nSite.postgres=13.21\nSite.image=db|mirror:5000/postgres:13.21-bookworm\n"
+    "Site.mount=db|/var/lib/postgresql/data|/srv/chat/volumes/db/data\n"
+    "Site.mount=mattermost|/mattermost/config|/srv/chat/config\nSite.mount=mattermost|/mattermost/data|/mnt/uploads\n"_s;
 
 struct DataSite
 {
@@ -74,7 +75,7 @@ TEST(DataPlan, ABackupTakesTheFoldersThatWereSeen)
                                           HasSubstr("ps -q db |"), Not(HasSubstr("database$"))));
     EXPECT_FALSE(compose.made.steps->value().step(u"confirm-folders"_s));
     EXPECT_FALSE(compose.made.steps->value().hasDowntime());
-    EXPECT_THAT(DataSite(backup, u"Site.uploads=/mnt/files/\n"_s + OnDebian).commands(), HasSubstr("data=/mnt/files;"));
+    EXPECT_THAT(DataSite(backup, OnDebian + u"Site.dataFolder=/mnt/files"_s).commands(), HasSubstr("data=/mnt/files;"));
 
     const DataSite unread(backup, {});
     EXPECT_TRUE(unread.made.steps->value().step(u"confirm-folders"_s));
