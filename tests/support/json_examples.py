@@ -11,11 +11,11 @@ LEFT_OUT = '…'
 WIDTH = 88
 # The keys of these objects are data, such as the names of nodes.
 OPEN = re.compile(r'(^|\.)(evidence|fields|values|holds|meta|share\.\w+\.nodes|history\.\w+)$')
-# The files that releases printed have rarer keys than one run does. By the start of their names, longest first:
+# The files that the last release printed have rarer keys than one run does. By the start of their names, longest first:
 SECTIONS = {'guide-follow': 'Following a procedure', 'bundle-verify': 'Verifying a bundle',
             'bundle-open': 'Opening a bundle', 'logs-patterns': 'Log patterns', 'report-period': 'Summary of a period',
-            'report-month': 'Summary of a period', 'report': 'Incident report', 'webhook': 'Alerts',
-            'watch': 'Watch and replay', 'replay': 'Watch and replay', 'share': None}
+            'report': 'Incident report', 'webhook': 'Alerts',
+            'watch': 'Watch and replay', 'replay': 'Watch and replay'}
 
 
 def values_in(text):
@@ -61,7 +61,7 @@ def undescribed(title, values):
 
 
 def released(title):
-    """What the releases printed of the output that this section describes."""
+    """What the last release printed of the output that this section describes."""
     return [value for path in ROOT.glob('tests/data/released/*/printed/*.json*')
             if title == next((own for start, own in SECTIONS.items() if path.name.startswith(start)),
                              re.match('[a-z]+', path.name)[0].capitalize())
@@ -89,9 +89,9 @@ def output_faults(line, values):
 
 
 def key_faults():
-    """What needs no run: all that the releases printed is described, and no table has a key that the code lacks."""
+    """What needs no run: all that the last release printed is described, and no table has a key that the code lacks."""
     if not released('Check'):
-        yield 'report.md: the output of the releases was not found'
+        yield 'report.md: the output of the last release was not found'
     literals = {word for path in ROOT.glob('app/**/*.cpp') for word in re.findall(r'"(\w+)"', path.read_text())}
     for title, text in sections().items():
         yield from (f'report.md, {title}: does not describe {key}' for key in undescribed(title, released(title)))

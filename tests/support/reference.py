@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-RELEASES = sorted(ROOT.glob('tests/data/released/*/printed'))
+PRINTED, = ROOT.glob('tests/data/released/*/printed')
 UNRELEASED = re.search(r'project\(rollcall VERSION (\d+\.\d+)', (ROOT / 'CMakeLists.txt').read_text())[1]
 OPTION = re.compile(r'^  (--?[a-z][a-z-]*)', re.M)
 
@@ -43,8 +43,9 @@ def compare(where, listed, own):
     yield from (f'{where}: the program has no {name}' for name in sorted(listed - own))
 
 
-def first_release(has):
-    return next((folder.parent.name[:-2] for folder in RELEASES if has(folder)), UNRELEASED)
+def since_faults(where, since, is_released):
+    if (since == UNRELEASED) == is_released:
+        yield f'{where} is older than {UNRELEASED}' if is_released else f'{where} came with {UNRELEASED}'
 
 
 def option_faults(usages):
@@ -58,12 +59,10 @@ def option_faults(usages):
         own = dict(re.findall(r'^\| `([\w-]+)[^|]* \| ([\d.]+) \|', section(text, command), re.M)) if command else {}
         listed = {*common, *own, *(demo if command in with_demo else ())}
         yield from compare(f'commands.md, {command}', listed, set(OPTION.findall(usage.partition('Options:')[2])))
+        released = [option for each in PRINTED.glob(f'help/{command or "rollcall"}.txt')
+                    for option in OPTION.findall(each.read_text())]
         for option, since in (own if command else common).items():
-            name = f'help/{command or "rollcall"}.txt'
-            first = first_release(lambda old: any(option in OPTION.findall(each.read_text())
-                                                  for each in old.glob(name)))
-            if since != first:
-                yield f'commands.md, {command}: {option} came with {first}'
+            yield from since_faults(f'commands.md, {command}: {option}', since, option in released)
     procedures = re.findall(r'^  ([a-z-]+) ', usages['guide'].partition('Procedures:')[2].partition('\n\n')[0], re.M)
     yield from compare('commands.md, procedures', spans(section(text, 'guide').partition('|')[0]), set(procedures))
 
@@ -90,9 +89,7 @@ def list_faults(usages, schema):
     yield from option_faults(usages)
     yield from cluster_key_faults(schema)
     for code, since in re.findall(r'^\| `(\w+\.\w+)`(?: \(([\d.]+)\))? \|', page('findings.md'), re.M):
-        first = first_release(lambda old: code in (old / 'codes.txt').read_text().split())
-        if (since or '0.1') != first:
-            yield f'findings.md: {code} came with {first}'
+        yield from since_faults(f'findings.md: {code}', since, code in (PRINTED / 'codes.txt').read_text().split())
     yield from compare('plan-codes.md', column(page('plan-codes.md')),
                        in_sources(r'"(plan\.\w+)"', 'app/guide/plan/PlanReason.cpp') |
                        {'plan.' + rule['id'] for file in data('upgrade/*.json') for rule in file['rules']})

@@ -165,7 +165,10 @@ TEST_P(AlertsOfWindow, WhatWasSilencedStaysSilent)
     EXPECT_TRUE(eventsIn(sent).contains(u"opened version.mismatch"_s));
 }
 
-TEST_P(Alerts, AWebhookGetsEveryKeyAndEvent)
+using LastAlerts = Alerts;
+INSTANTIATE_TEST_SUITE_P(Release, LastAlerts, testing::Values(releases().back()), releaseName);
+
+TEST_P(LastAlerts, AWebhookGetsEveryKeyAndEvent)
 {
     const auto replay = Replay::open(files.copy(u"night.recording"_s));
     ASSERT_TRUE(replay.ok()) << replay.error().message.toStdString();
@@ -176,7 +179,7 @@ TEST_P(Alerts, AWebhookGetsEveryKeyAndEvent)
         show(*state);
     }
     pass(30s);
-    const QByteArray before = printed(release, u"webhook.jsonl"_s).trimmed();
+    const QByteArray before = printed(u"webhook.jsonl"_s).trimmed();
     EXPECT_EQ(Shape(before).keysLostIn(Shape(sent.join('\n'))), QStringList());
     for (const QString &event : eventsIn(before.split('\n')))
         EXPECT_TRUE(eventsIn(sent).contains(event)) << event.toStdString();

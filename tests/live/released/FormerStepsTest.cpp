@@ -29,7 +29,7 @@ protected:
         }
     }
 };
-INSTANTIATE_TEST_SUITE_P(Release, FormerSteps, testing::ValuesIn(releases()), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, FormerSteps, testing::ValuesIn(releasesSince("0.1.0", "0.6.0")), releaseName);
 
 TEST_P(FormerSteps, ASwitchThatWasCutOffIsFinishedOrUndone)
 {

@@ -114,13 +114,13 @@ using RealJournals = Journals;
 using HeldJournals = Journals;
 using LaterJournals = Journals;
 using JournalsSince030 = Journals;
-using JournalsSince050 = Journals;
+using JournalsOf050 = Journals;
 INSTANTIATE_TEST_SUITE_P(Release, Journals, testing::ValuesIn(releases()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, RealJournals, testing::Values(releases().front()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, LaterJournals, testing::ValuesIn(releasesSince("0.2.0", "0.4.0")), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, JournalsSince030, testing::ValuesIn(releasesSince("0.3.0", "0.4.0")), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, HeldJournals, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, JournalsSince050, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, HeldJournals, testing::ValuesIn(releasesSince("0.4.0", "0.6.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, JournalsOf050, testing::ValuesIn(releasesSince("0.5.0", "0.6.0")), releaseName);
 
 TEST_P(Journals, AHalfDoneUpgradeGoesOnWhereItStood)
 {
@@ -298,7 +298,7 @@ TEST_P(JournalsSince030, GoroutinesAreSavedWithEveryKey)
     EXPECT_EQ(Shape(files.read(u"goroutines.json"_s)).keysLostIn(Shape(dump.readAll())), QStringList());
 }
 
-TEST_P(JournalsSince050, AHalfDoneUpgradeOfTarballsGoesOnOrBack)
+TEST_P(JournalsOf050, AHalfDoneUpgradeOfTarballsGoesOnOrBack)
 {
     const ClusterFile file = cluster(u"tarball.json"_s);
     expectResumed(u"tarball.journal"_s, file, u"node2.replace"_s);
@@ -311,7 +311,7 @@ TEST_P(JournalsSince050, AHalfDoneUpgradeOfTarballsGoesOnOrBack)
     expectResumed(u"tarball-rollback.journal"_s, file, u"node2.undo-replace"_s);
 }
 
-TEST_P(JournalsSince050, HalfDoneMaintenanceGoesOnOrBack)
+TEST_P(JournalsOf050, HalfDoneMaintenanceGoesOnOrBack)
 {
     const ClusterFile file = cluster(u"maintain.json"_s);
     expectResumed(u"maintain.journal"_s, file, u"node2.reboot"_s);
@@ -324,7 +324,7 @@ TEST_P(JournalsSince050, HalfDoneMaintenanceGoesOnOrBack)
     expectResumed(u"maintain-rollback.journal"_s, file, u"node2.undo-own-work"_s);
 }
 
-TEST_P(JournalsSince050, AHalfDoneUpgradeOfGitLabGoesOnOrBack)
+TEST_P(JournalsOf050, AHalfDoneUpgradeOfGitLabGoesOnOrBack)
 {
     const ClusterFile file = cluster(u"gitlab.json"_s);
     expectResumed(u"gitlab.journal"_s, file, u"gl2.roll-next"_s);

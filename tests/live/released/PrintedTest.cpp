@@ -1,12 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A script that was written against a release keeps working. See tests/data/released/README.md.
+// A script that was written against the last release keeps working. See tests/data/released/README.md.
 #include "Shape.h"
 
 #include "commands/CommandLine.h"
 #include "health/state/Finding.h"
-#include "history/HistoryFolders.h"
-#include "history/transfer/HistoryExcerpt.h"
 #include "live/commands/Program.h"
 #include "platform/SavedFile.h"
 #include "support/HostileServer.h"
@@ -15,7 +13,6 @@
 #include <QTcpSocket>
 #include <QUrl>
 #include <set>
-#include <span>
 
 namespace rollcall::test {
 namespace {
@@ -50,7 +47,6 @@ QStringList lost(const std::set<QString> &before, const std::set<QString> &now)
     return result;
 }
 
-/// Today's program runs once, and is compared with every release.
 class Printed : public testing::Test
 {
 protected:
@@ -68,19 +64,13 @@ protected:
         return Shape(program->out);
     }
 
-    using Releases = std::span<const Release>;
-    static Releases later() { return Releases(releases()).subspan(1); }
-    /// What `now` lacks of that file of these releases, each with its version.
-    static QStringList lostOf(const QString &name, const Shape &now, Releases of = releases(),
+    /// What `now` lacks of that file.
+    static QStringList lostOf(const QString &name, const Shape &now,
                               QStringList (Shape::*compare)(const Shape &) const = &Shape::lostIn)
     {
-        QStringList result;
-        for (const Release &release : of) {
-            for (const QString &each : (Shape(printed(release, name)).*compare)(now))
-                result.append(QLatin1StringView(release.version) + u' ' + each);
-        }
+        QStringList result = (Shape(printed(name)).*compare)(now);
         // That depends on the day of the run.
-        result.removeIf([](const QString &each) { return each.endsWith(" plan.data_old"_L1); });
+        result.removeIf([](const QString &each) { return each == "plan.data_old"_L1; });
         return result;
     }
 
@@ -101,42 +91,23 @@ protected:
                 answer += socket.readAll();
                 return answer.contains("# EOF") || socket.state() == QAbstractSocket::UnconnectedState;
             });
-            missing.clear();
-            for (const Release &release : releases())
-                missing += lost(metricsIn(printed(release, name)), metricsIn(answer));
+            missing = lost(metricsIn(printed(name)), metricsIn(answer));
             return missing.isEmpty();
         });
         return missing;
     }
 
     QTemporaryDir files;
+    ReleasedFiles stored{releases().back()};
 };
 
-class PrintedBy : public Printed, public testing::WithParamInterface<Release>
-{
-protected:
-    static QByteArray own(const QString &name) { return printed(GetParam(), name); }
-    static QStringList lostOf(const QString &name, const Shape &now) { return Shape(own(name)).lostIn(now); }
-
-    ReleasedFiles stored{GetParam()};
-};
-using PrintedByLater = PrintedBy;
-using PrintedSince030 = PrintedBy;
-using PrintedSince040 = PrintedBy;
-using PrintedSince050 = PrintedBy;
-INSTANTIATE_TEST_SUITE_P(Release, PrintedBy, testing::ValuesIn(releases()), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, PrintedByLater, testing::ValuesIn(releasesSince("0.2.0", "0.4.0")), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, PrintedSince030, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, PrintedSince040, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, PrintedSince050, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
-
-TEST_P(PrintedBy, EveryCommandTakesItsFlags)
+TEST_F(Printed, EveryCommandTakesItsFlags)
 {
     const std::set<QString> commands =
-        captured(u"^  rollcall ([a-z]+)"_s, QString::fromUtf8(own(u"help/rollcall.txt"_s)));
-    EXPECT_EQ(commands.size(), GetParam().commands);
+        captured(u"^  rollcall ([a-z]+)"_s, QString::fromUtf8(printed(u"help/rollcall.txt"_s)));
+    EXPECT_EQ(commands.size(), 21U);
     for (const QString &command : commands) {
-        const QString help = QString::fromUtf8(own(u"help/%1.txt"_s.arg(command)));
+        const QString help = QString::fromUtf8(printed(u"help/%1.txt"_s.arg(command)));
         QStringList arguments{command};
         // A flag that lost its value, or got one, would change what the following words mean.
         const QString flag = u"^  (--?[a-z-]+(?: \\S+)?)  "_s;
@@ -150,146 +121,81 @@ TEST_P(PrintedBy, EveryCommandTakesItsFlags)
         EXPECT_EQ(flags.size(), captured(name, help).size()) << command.toStdString();
     }
     const QString faults = u"^  ([a-z][a-z0-9-]+) +[A-Z][a-z ]"_s;
-    EXPECT_EQ(lost(captured(faults, QString::fromUtf8(own(u"help/demo.txt"_s))), captured(faults, helpText(u"demo"_s))),
-              QStringList());
+    EXPECT_EQ(
+        lost(captured(faults, QString::fromUtf8(printed(u"help/demo.txt"_s))), captured(faults, helpText(u"demo"_s))),
+        QStringList());
 }
 
-TEST_P(PrintedBy, EveryCodeIsKnown)
+TEST_F(Printed, EveryCodeIsKnown)
 {
-    const QStringList codes = QString::fromUtf8(own(u"codes.txt"_s)).split(u'\n', Qt::SkipEmptyParts);
-    EXPECT_EQ(codes.size(), GetParam().codes);
+    const QStringList codes = QString::fromUtf8(printed(u"codes.txt"_s)).split(u'\n', Qt::SkipEmptyParts);
+    EXPECT_EQ(codes.size(), 120);
     for (const QString &code : codes)
         EXPECT_TRUE(codeFromName(code).has_value()) << code.toStdString();
 }
 
-TEST_P(PrintedBy, CommandsOnStoredFiles)
+TEST_F(Printed, CommandsOnStoredFiles)
 {
     const QString bundle = stored.copy(u"bundle.zip"_s);
-    EXPECT_EQ(lostOf(u"replay.jsonl"_s, run({u"replay"_s, stored.copy(u"night.recording"_s)}, GetParam().replayStatus)),
-              QStringList());
+    EXPECT_EQ(lostOf(u"replay.jsonl"_s, run({u"replay"_s, stored.copy(u"night.recording"_s)}, 0)), QStringList());
     EXPECT_EQ(lostOf(u"bundle-open.json"_s, run({u"bundle"_s, u"--open"_s, bundle}, 2)), QStringList());
     EXPECT_EQ(lostOf(u"bundle-verify.json"_s, run({u"bundle"_s, u"--verify"_s, bundle}, 0)), QStringList());
     EXPECT_EQ(lostOf(u"trust.json"_s, run({u"trust"_s, stored.copy(u"everything.json"_s)}, 0)), QStringList());
-}
-
-TEST_P(PrintedByLater, CommandsOnFilesOfPods)
-{
-    EXPECT_EQ(lostOf(u"replay-pods.jsonl"_s,
-                     run({u"replay"_s, stored.copy(u"pods.recording"_s)}, GetParam().podsReplayStatus)),
-              QStringList());
     const QStringList environment{u"KUBECONFIG="_s + stored.copy(u"kubeconfig"_s)};
     EXPECT_EQ(lostOf(u"trust-pods.json"_s, run({u"trust"_s, stored.copy(u"kubernetes.json"_s)}, 0, environment)),
               QStringList());
 }
 
-TEST_P(PrintedSince030, ReportsAndGoroutinesOfStoredFiles)
+TEST_F(Printed, ReportsAndGoroutinesOfStoredFiles)
 {
     const QString night = stored.copy(u"night.recording"_s);
     EXPECT_EQ(lostOf(u"report-list.json"_s, run({u"report"_s, night, u"--list"_s}, 0)), QStringList());
     EXPECT_EQ(lostOf(u"report.json"_s, run({u"report"_s, night, u"-o"_s, stored.filePath(u"incident.md"_s)}, 0)),
               QStringList());
-    EXPECT_EQ(lostOf(u"goroutines-bundle.json"_s,
-                     run({u"goroutines"_s, stored.copy(u"bundle.zip"_s)}, GetParam().goroutinesStatus)),
+    EXPECT_EQ(lostOf(u"goroutines-bundle.json"_s, run({u"goroutines"_s, stored.copy(u"bundle.zip"_s)}, 1)),
               QStringList());
 }
 
-TEST_P(PrintedSince030, ATestOfAWebhook)
+TEST_F(Printed, ATestOfAWebhook)
 {
     HostileServer hook;
     hook.serveAll(HostileServer::json("{}"));
     const QStringList test{u"notify"_s, stored.copy(u"production.json"_s), u"--test"_s, u"--trust"_s};
     EXPECT_EQ(lostOf(u"notify.json"_s, run(test, 0, {u"HOOK_URL="_s + hook.url("/alerts").toString()})), QStringList());
     ASSERT_EQ(hook.requests().size(), 1U);
-    EXPECT_EQ(Shape(own(u"webhook-test.json"_s)).keysLostIn(Shape(hook.requests().front().body)), QStringList());
+    EXPECT_EQ(Shape(printed(u"webhook-test.json"_s)).keysLostIn(Shape(hook.requests().front().body)), QStringList());
 }
 
-TEST_P(PrintedSince040, AKeptHistoryGivesTheSameSummaryAndExcerpt)
+TEST_F(Printed, TheSummaryOfAKeptHistory)
 {
-    stored.copyHistory();
-    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/rollcall"_s));
-    ASSERT_TRUE(QDir().rename(stored.filePath(u"history"_s), files.filePath(u"rollcall/rollcall/history"_s)));
-    const QString file = stored.copy(u"production.json"_s);
-    const auto report = start({u"report"_s, file, u"--period"_s, u"1d"_s, u"--json"_s});
-    ASSERT_EQ(report->status(), 0) << report->errors.toStdString();
-    EXPECT_EQ(lostOf(u"report-period.json"_s, Shape(report->out)), QStringList());
-    const QJsonDocument before = QJsonDocument::fromJson(own(u"report-period.json"_s));
-    for (const QStringView key :
-         {u"availability", u"watchedSeconds", u"outageSeconds", u"unclearSeconds", u"activities"})
-        EXPECT_TRUE(holdsAllOf(report->json().value(key), before[key])) << report->out.toStdString();
-
-    const QByteArray line = stored.read(u"excerpt.json"_s);
-    const auto history = start({u"history"_s, file, u"--to"_s, QString::fromLatin1(GetParam().madeAt)});
-    ASSERT_EQ(history->status(), 0);
-    EXPECT_EQ(Shape(line).lostIn(Shape(history->out)), QStringList());
-    const QJsonValue sent = QJsonDocument::fromJson(line)[u"history"];
-    const auto excerpt = HistoryExcerpt::parse(line, 0, sent[u"now"].toInteger());
-    ASSERT_TRUE(excerpt.ok()) << excerpt.error().message.toStdString();
-    EXPECT_TRUE(holdsAllOf(QJsonDocument::fromJson(excerpt.value().toLine())[u"history"], sent));
+    stored.keepHistoryIn(files.path());
+    const QString month = QString::fromLatin1(releases().back().madeAt).left(7);
+    EXPECT_EQ(
+        lostOf(u"report-period.json"_s, run({u"report"_s, stored.copy(u"production.json"_s), u"--period"_s, month}, 0)),
+        QStringList());
 }
 
-TEST_P(PrintedSince040, ARenamedClusterKeepsItsProcedures)
-{
-    stored.copyHistory();
-    const QString root = files.filePath(u"rollcall/rollcall/history"_s);
-    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/rollcall"_s) && QDir(files.path()).mkpath(u"rollcall/guide"_s));
-    ASSERT_TRUE(QDir().rename(stored.filePath(u"history"_s), root));
-    ASSERT_TRUE(QFile::rename(stored.copy(u"held.journal"_s), files.filePath(u"rollcall/guide/held.journal"_s)));
-    ClusterFile file = ClusterFile::parse(stored.read(u"production.json"_s), {}).value();
-    file.name = u"chat"_s;
-    const QString path = stored.filePath(u"chat.json"_s);
-    ASSERT_TRUE(file.save(path).ok());
-    historyfolders::ofFile(root, file, path); // as a watch does
-    const auto report = start({u"report"_s, path, u"--period"_s, u"1d"_s, u"--json"_s});
-    ASSERT_EQ(report->status(), 0) << report->errors.toStdString();
-    EXPECT_EQ(report->json().value(u"procedures").toArray().size(), 1);
-}
-
-TEST_P(PrintedSince050, AKeptHistoryGivesTheSameMonthAndAnswers)
-{
-    stored.copyHistory();
-    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/rollcall"_s));
-    ASSERT_TRUE(QDir().rename(stored.filePath(u"history"_s), files.filePath(u"rollcall/rollcall/history"_s)));
-    const QString file = stored.copy(u"production.json"_s);
-    const QString madeAt = QString::fromLatin1(GetParam().madeAt);
-    const auto report = start({u"report"_s, file, u"--period"_s, madeAt.left(7), u"--json"_s});
-    ASSERT_EQ(report->status(), 0) << report->errors.toStdString();
-    EXPECT_EQ(lostOf(u"report-month.json"_s, Shape(report->out)), QStringList());
-    const QJsonDocument before = QJsonDocument::fromJson(own(u"report-month.json"_s));
-    for (const QStringView key : {u"from", u"availability", u"unknownSeconds", u"basis"})
-        EXPECT_EQ(report->json().value(key), before[key]) << report->out.toStdString();
-
-    const auto answers = start({u"history"_s, file, u"--answers"_s, u"--to"_s, madeAt});
-    ASSERT_EQ(answers->status(), 0) << answers->errors.toStdString();
-    const QByteArray head = stored.read(u"answers.txt"_s).split('\n').front();
-    const QByteArrayList lines = answers->lines();
-    EXPECT_EQ(Shape(head).lostIn(Shape(lines.value(0))), QStringList());
-    EXPECT_EQ(QJsonDocument::fromJson(lines.value(0))[u"answers"][u"marks"],
-              QJsonDocument::fromJson(head)[u"answers"][u"marks"]);
-    EXPECT_TRUE(QByteArray::fromBase64(lines.value(1)).startsWith("SQLite format 3"));
-}
-
-TEST_P(PrintedSince050, ReleasesAndMaintenance)
+TEST_F(Printed, ReleasesAndMaintenance)
 {
     ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/upgrade"_s));
     const QString feed = u"mattermost.feed.json"_s;
-    ASSERT_TRUE(QFile::rename(stored.copy(feed), files.filePath(u"rollcall/upgrade/"_s + feed)));
-    const Shape listed = run({u"releases"_s}, 0); // an update would refuse this feed once the notes are newer
-    EXPECT_EQ(lostOf(u"releases.json"_s, listed), QStringList());
-    EXPECT_EQ(lostOf(u"releases-update.json"_s, listed), QStringList());
+    ASSERT_TRUE(
+        QFile::rename(ReleasedFiles(releaseNamed("0.5.0")).copy(feed), files.filePath(u"rollcall/upgrade/"_s + feed)));
+    EXPECT_EQ(lostOf(u"releases.json"_s, run({u"releases"_s}, 0)), QStringList());
 
     const QStringList maintenance{u"maintenance"_s, stored.copy(u"production.json"_s)};
     const QStringList begin = u"--for 30m --node node1 --reason kernel --notice soon"_s.split(u' ');
     // Their ids are random.
-    EXPECT_EQ(Shape(own(u"maintenance.json"_s)).keysLostIn(run(maintenance + begin, 0)), QStringList());
-    EXPECT_EQ(Shape(own(u"maintenance-end.json"_s)).keysLostIn(run(maintenance + QStringList{u"--end"_s}, 0)),
+    EXPECT_EQ(Shape(printed(u"maintenance.json"_s)).keysLostIn(run(maintenance + begin, 0)), QStringList());
+    EXPECT_EQ(Shape(printed(u"maintenance-end.json"_s)).keysLostIn(run(maintenance + QStringList{u"--end"_s}, 0)),
               QStringList());
 }
 
-TEST_P(PrintedSince050, ACriticalTestOfAPager)
+TEST_F(Printed, ACriticalTestOfAPager)
 {
     HostileServer pager;
     pager.serveAll(HostileServer::json("{}"));
-    QJsonObject cluster = QJsonDocument::fromJson(stored.read(u"access-log.json"_s)).object();
+    QJsonObject cluster = QJsonDocument::fromJson(stored.read(u"nginx.json"_s)).object();
     cluster[u"notify"] = QJsonArray{QJsonObject{{u"kind"_s, u"pagerduty"_s},
                                                 {u"url"_s, pager.url("/enqueue").toString()},
                                                 {u"key"_s, QJsonObject{{u"env"_s, u"PAGER_KEY"_s}}}}};
@@ -302,16 +208,15 @@ TEST_P(PrintedSince050, ACriticalTestOfAPager)
 
 TEST_F(Printed, OtherBuiltInClusters)
 {
-    const std::vector<Release> since050 = releasesSince("0.5.0");
     {
         DemoProgram realistic({u"--realistic"_s});
         realistic.file();
-        EXPECT_EQ(lostOf(u"demo-realistic.json"_s, Shape(realistic.out), since050), QStringList());
+        EXPECT_EQ(lostOf(u"demo-realistic.json"_s, Shape(realistic.out)), QStringList());
     }
     DemoProgram gitlab({u"--product"_s, u"gitlab-roles"_s});
     const auto plan = start({u"guide"_s, gitlab.file(), u"upgrade"_s, u"--to"_s, u"18.2.99"_s, u"--json"_s});
     EXPECT_EQ(plan->status(), 1) << plan->errors.toStdString(); // an unknown patch gives a reason on any day
-    EXPECT_EQ(lostOf(u"guide-gitlab.json"_s, Shape(plan->out), since050), QStringList());
+    EXPECT_EQ(lostOf(u"guide-gitlab.json"_s, Shape(plan->out)), QStringList());
 }
 
 TEST_F(Printed, CommandsOnAHealthyCluster)
@@ -330,47 +235,37 @@ TEST_F(Printed, CommandsOnAHealthyCluster)
               QStringList());
 
     EXPECT_EQ(lostOf(u"audit.json"_s, run({u"audit"_s, file}, 1)), QStringList());
-    const ReleasedFiles ofOtherVersion(releasesSince("0.3.0").front());
-    EXPECT_EQ(lostOf(u"compare-two.json"_s, run({u"compare"_s, ofOtherVersion.copy(u"bundle.zip"_s), file}, 1),
-                     releasesSince("0.3.0")),
+    const ReleasedFiles ofOtherVersion(releaseNamed("0.3.0"));
+    EXPECT_EQ(lostOf(u"compare-two.json"_s, run({u"compare"_s, ofOtherVersion.copy(u"bundle.zip"_s), file}, 1)),
               QStringList());
 
     const auto upgrade = [&file](const QString &to) {
         return QStringList{u"guide"_s, file, u"upgrade"_s, u"--to"_s, to};
     };
-    const auto comparePlans = [&](Releases of) {
-        EXPECT_EQ(lostOf(u"guide.json"_s, run(upgrade(u"11.7.9"_s), 1), of), QStringList());
-        EXPECT_EQ(lostOf(u"guide-refused.json"_s, run(upgrade(u"10.11.15"_s), 2), of), QStringList());
-    };
-    comparePlans(later());
-    EXPECT_EQ(lostOf(u"guide-failover.json"_s, run({u"guide"_s, file, u"database-failover"_s, u"db2"_s}, 0), later()),
+    EXPECT_EQ(lostOf(u"guide.json"_s, run(upgrade(u"11.7.9"_s), 1)), QStringList());
+    EXPECT_EQ(lostOf(u"guide-refused.json"_s, run(upgrade(u"10.11.15"_s), 2)), QStringList());
+    EXPECT_EQ(lostOf(u"guide-backup.json"_s, run({u"guide"_s, file, u"backup"_s}, 0)), QStringList());
+    EXPECT_EQ(lostOf(u"guide-failover.json"_s, run({u"guide"_s, file, u"database-failover"_s, u"db2"_s}, 0)),
               QStringList());
 
-    const std::vector<Release> since050 = releasesSince("0.5.0");
     const QStringList maintain{u"guide"_s, file, u"maintain"_s, u"--command"_s, u"true"_s, u"--reboot"_s};
-    EXPECT_EQ(lostOf(u"guide-maintain.json"_s, run(maintain, 1), since050), QStringList());
-    const ReleasedFiles tried(since050.front());
+    EXPECT_EQ(lostOf(u"guide-maintain.json"_s, run(maintain, 1)), QStringList());
+    const ReleasedFiles tried(releaseNamed("0.5.0"));
     EXPECT_EQ(lostOf(u"guide-trial.json"_s,
-                     run(upgrade(u"11.7.13"_s) + QStringList{u"--trial"_s, tried.copy(u"trial.json"_s)}, 1), since050),
+                     run(upgrade(u"11.7.13"_s) + QStringList{u"--trial"_s, tried.copy(u"trial.json"_s)}, 1)),
               QStringList());
 
-    // The first release's plans are of a file without database servers, so they ask for PostgreSQL's version.
-    QJsonObject cluster = withPatience(demo.json());
-    cluster.remove(u"database"_s);
     QFile rewritten(file);
     ASSERT_TRUE(rewritten.open(QFile::WriteOnly));
-    rewritten.write(QJsonDocument(cluster).toJson());
+    rewritten.write(QJsonDocument(withPatience(demo.json())).toJson());
     rewritten.close();
-    const Releases first = Releases(releases()).first(1);
-    comparePlans(first);
 
     const auto follow = start(upgrade(u"11.7.9"_s) + QStringList{u"--follow"_s, u"--confirm-manual"_s, u"--json"_s});
     ASSERT_TRUE(waitUntil([&follow] { return follow->out.contains("node1.drain.out-of-proxy"); }))
         << follow->errors.toStdString();
-    EXPECT_EQ(lostOf(u"guide-follow.jsonl"_s, Shape(follow->out), first), QStringList());
     follow->process.write("abort\n"); // the last line has more keys
     EXPECT_EQ(follow->status(), 2);
-    EXPECT_EQ(lostOf(u"guide-follow.jsonl"_s, Shape(follow->out), later()), QStringList());
+    EXPECT_EQ(lostOf(u"guide-follow.jsonl"_s, Shape(follow->out)), QStringList());
 }
 
 TEST_F(Printed, CommandsOnAClusterInTrouble)
@@ -379,27 +274,24 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
     const QString file = demo.file();
     // Whether an effect ends before its cause, and whether requests were counted twice yet, is chance here. The replays
     // have both.
-    const auto lostKeys = [](const QString &name, const Shape &now, Releases of = releases()) {
-        QStringList keys = lostOf(name, now, of, &Shape::keysLostIn);
+    const auto lostKeys = [](const QString &name, const Shape &now) {
+        QStringList keys = lostOf(name, now, &Shape::keysLostIn);
         keys.removeIf([](const QString &key) {
-            // The releases wrongly said here that the crashed node still answers the canary.
-            return key.endsWith("node.unreachable: evidence.answersOn"_L1) || key.contains(".resolved[].causedBy"_L1) ||
-                   key.endsWith(".failedShare: number"_L1);
+            return key.contains(".resolved[].causedBy"_L1) || key.endsWith(".failedShare: number"_L1);
         });
         return keys;
     };
     EXPECT_EQ(lostKeys(u"check.json"_s, run({u"check"_s, file}, 2)), QStringList());
     ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/clusters"_s));
     ASSERT_TRUE(QFile::copy(file, files.filePath(u"rollcall/clusters/demo.json"_s)));
-    EXPECT_EQ(lostKeys(u"status.json"_s, run({u"status"_s}, 2), releasesSince("0.5.0")), QStringList());
-    EXPECT_EQ(lostOf(u"compare.json"_s, run({u"compare"_s, file}, 1), releasesSince("0.3.0")), QStringList());
-    EXPECT_EQ(lostOf(u"goroutines.json"_s, run({u"goroutines"_s, file, u"--full"_s}, 1), releasesSince("0.3.0")),
-              QStringList());
+    EXPECT_EQ(lostKeys(u"status.json"_s, run({u"status"_s}, 2)), QStringList());
+    EXPECT_EQ(lostOf(u"compare.json"_s, run({u"compare"_s, file}, 1)), QStringList());
+    EXPECT_EQ(lostOf(u"goroutines.json"_s, run({u"goroutines"_s, file, u"--full"_s}, 1)), QStringList());
     const QString bundle = files.filePath(u"new.zip"_s);
     EXPECT_EQ(lostOf(u"bundle.json"_s, run({u"bundle"_s, file, u"-o"_s, bundle}, 1)), QStringList());
     const QStringList logs{u"logs"_s, file, u"--level"_s, u"warn"_s};
-    EXPECT_EQ(lostOf(u"logs.jsonl"_s, run(logs, 1), later()), QStringList());
-    EXPECT_EQ(lostOf(u"logs-patterns.jsonl"_s, run(logs + QStringList{u"--patterns"_s}, 1), later()), QStringList());
+    EXPECT_EQ(lostOf(u"logs.jsonl"_s, run(logs, 1)), QStringList());
+    EXPECT_EQ(lostOf(u"logs-patterns.jsonl"_s, run(logs + QStringList{u"--patterns"_s}, 1)), QStringList());
 
     const auto watch = start({u"watch"_s, file, u"--json"_s, u"--metrics"_s, u"127.0.0.1:0"_s});
     EXPECT_EQ(lostMetrics(*watch, u"metrics.txt"_s), QStringList());

@@ -53,6 +53,14 @@ public:
         for (const QString &name : {u"samples"_s, u"incidents"_s, u"recording"_s})
             copy(folder + name + u".sqlite"_s);
     }
+    /// Puts the history where a program with that `XDG_DATA_HOME` keeps it, and returns that place.
+    QString keepHistoryIn(const QString &data) const
+    {
+        copyHistory();
+        QString root = data + QStringLiteral("/rollcall/rollcall/history");
+        EXPECT_TRUE(QDir().mkpath(QFileInfo(root).path()) && QDir().rename(filePath(QStringLiteral("history")), root));
+        return root;
+    }
     QString path() const { return QFileInfo(m_folder.path()).canonicalFilePath(); }
     QString filePath(const QString &name) const { return path() + u'/' + name; }
 

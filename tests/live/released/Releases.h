@@ -19,8 +19,6 @@ struct Release
 {
     const char *version;
     const char *madeAt; ///< minutes after its files were made, so that nothing is too old to be kept
-    std::size_t commands;
-    int codes;
     int replayStatus;
     int podsReplayStatus = 0;
     const char *agreedCommands; ///< matches the commands on hosts that it already had
@@ -39,18 +37,17 @@ struct Release
     const char *alertQueue = ""; ///< in `stored/`, beside its silences
     bool isOfWindow = true;      ///< or else `watch --keep` made its history, without maintenance or settings
     int goroutinesStatus = 0;
-    int heldFailures = 0; ///< the uploads that put `held.journal` on hold
+    int heldFailures = 0;               ///< the uploads that put `held.journal` on hold
+    std::array<double, 3> seconds = {}; ///< watched, of outage and unclear, as its own summary had them
 };
 
 /// Oldest first.
-inline const std::array<Release, 5> &releases()
+inline const std::array<Release, 6> &releases()
 {
     using enum HistoryEvent::Kind;
     static const std::array all{
         Release{.version = "0.1.0",
                 .madeAt = "2026-12-27T12:00:00Z",
-                .commands = 9,
-                .codes = 86,
                 .replayStatus = 2,
                 .agreedCommands = R"(^(?!\[automatic\]|.*zcat))",
                 .firstReminder = std::chrono::hours(1),
@@ -71,8 +68,6 @@ inline const std::array<Release, 5> &releases()
                 .drainUntil = "2026-12-27T13:57:00.059Z"},
         Release{.version = "0.2.0",
                 .madeAt = "2026-12-29T01:12:00Z",
-                .commands = 11,
-                .codes = 112,
                 .replayStatus = 0,
                 .podsReplayStatus = 3,
                 .agreedCommands = R"(^(?!\[automatic\] (date|.* 20000 |[a-z]=|systemctl show|df|findmnt|.*stat )))",
@@ -94,8 +89,6 @@ inline const std::array<Release, 5> &releases()
                 .drainUntil = "2026-12-29T03:06:30.356Z"},
         Release{.version = "0.3.0",
                 .madeAt = "2026-12-30T14:10:00Z",
-                .commands = 15,
-                .codes = 113,
                 .replayStatus = 0,
                 .podsReplayStatus = 0,
                 .agreedCommands = "^",
@@ -119,8 +112,6 @@ inline const std::array<Release, 5> &releases()
                 .alertQueue = "alerts/3b82176be1f36ad3/964bdaba34f42b1b.json"},
         Release{.version = "0.4.0",
                 .madeAt = "2027-01-01T18:40:00Z",
-                .commands = 16,
-                .codes = 118,
                 .replayStatus = 0,
                 .agreedCommands = "^",
                 .firstReminder = {},
@@ -138,11 +129,10 @@ inline const std::array<Release, 5> &releases()
                 .alertQueue = "alerts/7c39dbba05167988/964bdaba34f42b1b.json",
                 .isOfWindow = false,
                 .goroutinesStatus = 1,
-                .heldFailures = 725},
+                .heldFailures = 725,
+                .seconds = {362.508, 30.424, 74.12}},
         Release{.version = "0.5.0",
                 .madeAt = "2027-01-03T13:50:00Z",
-                .commands = 21,
-                .codes = 118,
                 .replayStatus = 0,
                 .agreedCommands = "^",
                 .firstReminder = {},
@@ -160,8 +150,34 @@ inline const std::array<Release, 5> &releases()
                 .alertQueue = "alerts/b79c3ba15c9c465b/964bdaba34f42b1b.json",
                 .isOfWindow = false,
                 .goroutinesStatus = 1,
-                .heldFailures = 683}};
+                .heldFailures = 683,
+                .seconds = {163.7, 35.898, 34.402}},
+        Release{.version = "0.6.0",
+                .madeAt = "2027-01-05T19:00:00Z",
+                .replayStatus = 0,
+                .agreedCommands = "^",
+                .firstReminder = {},
+                .samples = 748,
+                .events = {{IncidentOpened, 1}, {WatchStarted, 1}},
+                .incidents = 1,
+                .openIncidents = 1,
+                .changes = 5,
+                .night = {402, 179},
+                .recorded = {399, 175},
+                .bundledFiles = 85,
+                .workUntil = "2027-01-05T20:56:51.981Z",
+                .workDueAt = "2027-01-05T18:58:14.103Z",
+                .drainUntil = "2027-01-05T20:56:30.335Z",
+                .alertQueue = "alerts/8cdd11ebbfa5bd18/964bdaba34f42b1b.json",
+                .isOfWindow = false,
+                .goroutinesStatus = 1,
+                .seconds = {63.015, 0, 0}}};
     return all;
+}
+
+inline const Release &releaseNamed(std::string_view version)
+{
+    return *std::ranges::find(releases(), version, &Release::version);
 }
 
 /// That release and the later ones, up to but without `end`.

@@ -12,9 +12,10 @@
 
 namespace rollcall::test {
 
-inline QByteArray printed(const Release &release, const QString &name)
+/// What the last release printed.
+inline QByteArray printed(const QString &name)
 {
-    return readData(QStringLiteral("released/%1/printed/%2").arg(QLatin1StringView(release.version), name));
+    return readData(QStringLiteral("released/%1/printed/%2").arg(QLatin1StringView(releases().back().version), name));
 }
 
 /// What a script can rely on in a JSON output: the path and type of each value, such as `.nodes[].name: string`.

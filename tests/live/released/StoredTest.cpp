@@ -12,7 +12,9 @@
 #include "history/HistoryFolders.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/transfer/AnswerExcerpt.h"
+#include "history/transfer/HistoryExcerpt.h"
 #include "incidents/IncidentJson.h"
+#include "live/commands/Program.h"
 #include "notify/NotifySettings.h"
 #include "platform/SavedFile.h"
 #include "support/FixtureClusters.h"
@@ -97,6 +99,21 @@ protected:
         const qint64 now = clock.utc().toMSecsSinceEpoch();
         return awaited<std::vector<Incident>>(
             [&](QObject *context, auto done) { kept.readIncidents(0, now, 100, done).keepIn(context); });
+    }
+
+    /// The JSON of a command that has to end with `status`, and has this folder for its home.
+    QByteArray output(const QStringList &arguments, int status = 0) const
+    {
+        Program program(arguments + QStringList{u"--json"_s},
+                        {u"XDG_DATA_HOME="_s + files.path(), u"XDG_CONFIG_HOME="_s + files.path(),
+                         u"XDG_RUNTIME_DIR="_s + files.path()});
+        EXPECT_EQ(program.status(), status) << arguments.join(u' ').toStdString() << program.errors.toStdString();
+        return program.out;
+    }
+    QJsonDocument summaryOf(const QString &file) const
+    {
+        const QString month = QString::fromLatin1(release.madeAt).left(7);
+        return QJsonDocument::fromJson(output({u"report"_s, file, u"--period"_s, month}));
     }
 
     QStringList clusterFiles() const
@@ -235,11 +252,12 @@ TEST_P(Stored, HistoryHasEveryChangeOfState)
         [&](QObject *context, auto done) { kept->recorder().readChanges(0, now, 100, done).keepIn(context); });
     ASSERT_EQ(changes.size(), release.changes);
     EXPECT_TRUE(std::ranges::all_of(changes, &StateChange::isWhole));
-    const StateChange &outage = changes[changes.size() - (isFirstRelease() ? 3 : 2)]; // newest first
+    // The newest is first. Before the crash, two releases also recorded a note.
+    const StateChange &outage =
+        changes[changes.size() - (isFirstRelease() || release.version == std::string_view("0.6.0") ? 3 : 2)];
     EXPECT_EQ(outage.before, State::Ok);
     EXPECT_EQ(outage.nodesIn(State::Critical), 1);
-    ASSERT_FALSE(outage.state->findings.empty());
-    EXPECT_EQ(outage.state->findings.front().code, Code::NodeUnreachable);
+    EXPECT_EQ(std::ranges::count(outage.state->findings, Code::NodeUnreachable, &Finding::code), 1);
     EXPECT_EQ(kept->troubles(), QStringList());
 }
 
@@ -271,17 +289,66 @@ TEST_P(Stored, TheBundleHasEveryFile)
     EXPECT_EQ(read, release.bundledFiles);
 }
 
-using StoredSince050 = Stored;
-INSTANTIATE_TEST_SUITE_P(Release, StoredSince050, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
+TEST_P(Stored, TheCommandsOpenItsFiles)
+{
+    const QString bundle = files.copy(u"bundle.zip"_s);
+    const QString night = files.copy(u"night.recording"_s);
+    EXPECT_TRUE(output({u"replay"_s, night}, release.replayStatus).contains("node.unreachable"));
+    EXPECT_TRUE(output({u"report"_s, night, u"--list"_s}).contains("node2"));
+    EXPECT_TRUE(output({u"bundle"_s, u"--open"_s, bundle}, 2).contains("node2"));
+    if (release.version >= std::string_view("0.3.0")) {
+        EXPECT_TRUE(output({u"goroutines"_s, bundle}, release.goroutinesStatus).contains("node1"));
+    }
+    if (QFile::exists(dataPath(u"released/%1/stored/pods.recording"_s.arg(QLatin1StringView(release.version))))) {
+        EXPECT_FALSE(output({u"replay"_s, files.copy(u"pods.recording"_s)}, release.podsReplayStatus).isEmpty());
+    }
+}
 
-TEST_P(StoredSince050, ALocalAccessLogAndRolesKeepTheirValues)
+using StoredByWatch = Stored;
+INSTANTIATE_TEST_SUITE_P(Release, StoredByWatch, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
+
+TEST_P(StoredByWatch, AKeptHistoryGivesTheSameSummaryAndExcerpt)
+{
+    files.keepHistoryIn(files.path());
+    const QString file = files.copy(u"production.json"_s);
+    const QJsonDocument summary = summaryOf(file);
+    EXPECT_EQ((std::array{summary[u"watchedSeconds"].toDouble(), summary[u"outageSeconds"].toDouble(),
+                          summary[u"unclearSeconds"].toDouble()}),
+              release.seconds);
+
+    const QByteArray line = files.read(u"excerpt.json"_s);
+    EXPECT_EQ(Shape(line).lostIn(Shape(output({u"history"_s, file, u"--to"_s, QString::fromLatin1(release.madeAt)}))),
+              QStringList());
+    const QJsonValue sent = QJsonDocument::fromJson(line)[u"history"];
+    const auto excerpt = HistoryExcerpt::parse(line, 0, sent[u"now"].toInteger());
+    ASSERT_TRUE(excerpt.ok()) << excerpt.error().message.toStdString();
+    EXPECT_TRUE(holdsAllOf(QJsonDocument::fromJson(excerpt.value().toLine())[u"history"], sent));
+}
+
+TEST_P(StoredByWatch, ARenamedClusterKeepsItsProcedures)
+{
+    const QString root = files.keepHistoryIn(files.path());
+    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/guide"_s));
+    ASSERT_TRUE(QFile::rename(files.copy(u"half-done.journal"_s), files.filePath(u"rollcall/guide/half.journal"_s)));
+    ClusterFile file = ClusterFile::parse(files.read(u"production.json"_s), {}).value();
+    file.name = u"chat"_s;
+    const QString path = files.filePath(u"chat.json"_s);
+    ASSERT_TRUE(file.save(path).ok());
+    historyfolders::ofFile(root, file, path); // as a watch does
+    EXPECT_EQ(summaryOf(path)[u"procedures"].toArray().size(), 1);
+}
+
+using StoredBy050 = Stored;
+INSTANTIATE_TEST_SUITE_P(Release, StoredBy050, testing::ValuesIn(releasesSince("0.5.0", "0.6.0")), releaseName);
+
+TEST_P(StoredBy050, ALocalAccessLogAndRolesKeepTheirValues)
 {
     for (const QString &name : {u"access-log.json"_s, u"gitlab.json"_s})
         EXPECT_TRUE(holdsAllOf(QJsonDocument::fromJson(cluster(name).toJson()).object(), stored(name)));
     EXPECT_EQ(cluster(u"access-log.json"_s).extras->accessLog.file, files.filePath(u"logs/access.log"_s));
 }
 
-TEST_P(StoredSince050, AnIncidentKeepsItsHarms)
+TEST_P(StoredBy050, AnIncidentKeepsItsHarms)
 {
     const std::vector<Incident> all = incidentsIn(*history());
     const auto lock = std::ranges::find(all, Code::DatabaseBlocked, &Incident::code);
@@ -299,7 +366,7 @@ TEST_P(StoredSince050, AnIncidentKeepsItsHarms)
     EXPECT_EQ(lock->effects.size(), 9U);
 }
 
-TEST_P(StoredSince050, TheAnswersOfARecorderAreARecording)
+TEST_P(StoredBy050, TheAnswersOfARecorderAreARecording)
 {
     const QByteArray output = files.read(u"answers.txt"_s);
     const AnswerExcerpt excerpt = AnswerExcerpt::find(output).value_or(AnswerExcerpt());
@@ -310,7 +377,20 @@ TEST_P(StoredSince050, TheAnswersOfARecorderAreARecording)
     EXPECT_EQ(contentOf(path), std::pair(214, 26));
 }
 
-TEST_P(StoredSince050, ATrialKeepsEveryValue)
+TEST_P(StoredBy050, AKeptHistoryGivesTheSameAnswers)
+{
+    files.keepHistoryIn(files.path());
+    const QByteArrayList lines = output({u"history"_s, files.copy(u"production.json"_s), u"--answers"_s, u"--to"_s,
+                                         QString::fromLatin1(release.madeAt)})
+                                     .split('\n');
+    const QByteArray head = files.read(u"answers.txt"_s).split('\n').front();
+    EXPECT_EQ(Shape(head).lostIn(Shape(lines.value(0))), QStringList());
+    EXPECT_EQ(QJsonDocument::fromJson(lines.value(0))[u"answers"][u"marks"],
+              QJsonDocument::fromJson(head)[u"answers"][u"marks"]);
+    EXPECT_TRUE(QByteArray::fromBase64(lines.value(1)).startsWith("SQLite format 3"));
+}
+
+TEST_P(StoredBy050, ATrialKeepsEveryValue)
 {
     const Result<TrialResult> loaded = loadTrialResult(files.copy(u"trial.json"_s));
     ASSERT_TRUE(loaded.ok()) << loaded.error().message.toStdString();
@@ -324,11 +404,10 @@ TEST_P(StoredSince050, ATrialKeepsEveryValue)
               (std::vector<TrialResult::Lock>{{u"channels"_s, true}, {u"posts"_s, false}}));
     EXPECT_TRUE(holdsAllOf(toJson(trial), stored(u"trial.json"_s)));
     // The command prints the same, but needs PostgreSQL.
-    EXPECT_EQ(Shape(printed(release, u"trial.json"_s)).lostIn(Shape(QJsonDocument(toJson(trial)).toJson())),
-              QStringList());
+    EXPECT_EQ(Shape(printed(u"trial.json"_s)).lostIn(Shape(QJsonDocument(toJson(trial)).toJson())), QStringList());
 }
 
-TEST_P(StoredSince050, TheReleaseFeedStillCounts)
+TEST_P(StoredBy050, TheReleaseFeedStillCounts)
 {
     const QString name = u"mattermost.feed.json"_s;
     const Result<ReleaseFeed> feed = ReleaseFeed::parse(files.read(name), u"mattermost"_s);

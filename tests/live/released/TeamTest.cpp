@@ -63,7 +63,7 @@ protected:
     /// What that side had said in the end.
     QJsonObject saidBy(const QString &side) const
     {
-        const QByteArray text = printed(release, u"share-%1.jsonl"_s.arg(side));
+        const QByteArray text = files.read(u"share-%1.jsonl"_s.arg(side));
         SharedLines lines;
         EXPECT_EQ(lines.take(text), text.count('\n'));
         return lines.received();
@@ -90,7 +90,7 @@ protected:
     const QString alone = u"alone/admin"_s; ///< records on its own computer
     FakeHttp http{clock, [](const HttpRequest &) { return FakeHttp::answer(500, "nothing is asked"); }};
 };
-INSTANTIATE_TEST_SUITE_P(Release, Team, testing::ValuesIn(releasesSince("0.5.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, Team, testing::ValuesIn(releasesSince("0.5.0", "0.6.0")), releaseName);
 
 TEST_P(Team, ALeaseCountsUntilItEnds)
 {
@@ -142,10 +142,10 @@ TEST_P(Team, TodaysRecorderAnswersItsWindow)
 {
     const QTemporaryDir data;
     Program share({u"share"_s, configOf(recorder, u"clusters/chat.json"_s)}, {u"XDG_DATA_HOME="_s + data.path()});
-    share.process.write(printed(release, u"share-window.jsonl"_s));
+    share.process.write(files.read(u"share-window.jsonl"_s));
     share.process.closeWriteChannel();
     ASSERT_EQ(share.status(), 0) << share.errors.toStdString();
-    EXPECT_EQ(share.lines().value(0), printed(release, u"share-recorder.jsonl"_s).split('\n').front());
+    EXPECT_EQ(share.lines().value(0), files.read(u"share-recorder.jsonl"_s).split('\n').front());
     SharedLines lines;
     EXPECT_GE(lines.take(share.out), 2);
     const QJsonObject before = saidBy(u"recorder"_s);
