@@ -92,6 +92,13 @@ AlertLedger::AlertLedger(Severity least, const QJsonObject &stored) : m_least(le
     }
 }
 
+bool AlertLedger::hasAlertOfGuide() const
+{
+    return std::ranges::any_of(m_told, [](const Told &told) {
+        return std::ranges::any_of(told.said.rows(), [](const Incident &row) { return isOfGuide(row.code); });
+    });
+}
+
 QJsonObject AlertLedger::stored() const
 {
     QJsonArray open;

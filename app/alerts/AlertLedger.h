@@ -30,6 +30,7 @@ public:
     /// Whether stored() has changed without a message since the last call.
     bool takeChange() { return std::exchange(m_hasChanged, false); }
     bool hasOpenAlerts() const { return !m_step.isEmpty() || !std::ranges::all_of(m_told, &Told::isLeft); }
+    bool hasAlertOfGuide() const;
     /// The receiver is another one. It gets an update on each open problem that none of `waiting` is about.
     void introduce(const QJsonArray &waiting);
 

@@ -72,7 +72,8 @@ bool ClusterAlerts::owesMessages() const
 
 bool ClusterAlerts::hasSentOpenAlerts() const
 {
-    return owesMessages() &&
+    const auto isTold = [](const auto &line) { return line->outbox && line->outbox->hasAlertOfGuide(); };
+    return (owesMessages() || std::ranges::any_of(m_lines, isTold)) &&
            std::ranges::none_of(m_lines, [](const auto &line) { return line->outbox && line->outbox->hasQueued(); });
 }
 

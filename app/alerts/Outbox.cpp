@@ -50,6 +50,11 @@ QString Outbox::name() const
     return QFileInfo(m_place.path).baseName();
 }
 
+bool Outbox::hasAlertOfGuide() const
+{
+    return m_ledger ? m_ledger->hasAlertOfGuide() : m_hasOtherAlertOfGuide;
+}
+
 QJsonObject Outbox::stored() const
 {
     QJsonObject content = m_ledger->stored();
@@ -124,8 +129,10 @@ void Outbox::takeVisit(const QueueFile::Visit &result)
     if (!result.isSender) {
         m_call.reset();
         m_ledger.reset();
-        if (result.content)
+        if (result.content) {
             m_queue = AlertQueue(m_means.clock, *result.content);
+            m_hasOtherAlertOfGuide = AlertLedger(leastSeverityOf(m_access.channel), *result.content).hasAlertOfGuide();
+        }
         return;
     }
     if (result.content) {

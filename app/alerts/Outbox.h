@@ -33,6 +33,9 @@ public:
     bool hasFailed() const { return m_queue.hasFailed(); }
     bool owesMessages() const { return m_ledger && (m_ledger->hasOpenAlerts() || !m_queue.isEmpty()); }
     bool hasQueued() const { return !m_queue.isEmpty(); }
+    /// Whether the process that sends, be it another one, has an alert open that a guided run has stopped or is on
+    /// hold.
+    bool hasAlertOfGuide() const;
     bool isWaitingForDisk() const { return m_visit.isRunning(); }
 
 private:
@@ -57,6 +60,7 @@ private:
     TimePoint m_visitedAt;
     bool m_mustVisit = true; ///< the turn may have gone to another process
     bool m_isUnsaved = false;
+    bool m_hasOtherAlertOfGuide = false; ///< as the sender last stored it
     bool m_isPaused = false;
     bool m_wasOffline = false;
     bool m_maySend = false; ///< in this turn

@@ -99,6 +99,19 @@ TEST_F(OutboxTest, AnotherProcessTakesOverWithoutRepeating)
     EXPECT_GE(got.at(1)["durationSeconds"_L1].toInt(), 64);
 }
 
+TEST_F(OutboxTest, AProcessThatDoesNotSendSeesThatTheGuidesAlertIsOut)
+{
+    cluster.breakDown(1);
+    run(10s);
+    start();
+    run(10s);
+    EXPECT_FALSE(outboxes[1]->hasAlertOfGuide()) << "another alert is not enough";
+    cluster.add(Code::UpgradeStopped, {});
+    run(10s);
+    EXPECT_FALSE(outboxes[1]->owesMessages());
+    EXPECT_TRUE(outboxes[1]->hasAlertOfGuide() && !outboxes[1]->hasQueued());
+}
+
 TEST_F(OutboxTest, TheProcessThatSeesMoreGetsTheTurn)
 {
     cluster.breakDown(1);
