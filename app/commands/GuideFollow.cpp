@@ -24,8 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype LongestLine = qsizetype{64} * 1024;
-constexpr qsizetype LongestPaste = qsizetype{4} * 1024 * 1024;
+constexpr qsizetype LongestProof = qsizetype{4} * 1024 * 1024;
 constexpr int StatusFailed = 2;
 
 /// Alone: "yes, but" is none.
@@ -82,10 +81,17 @@ void GuideFollow::end(int status)
         return;
     if (m_input)
         m_input->setEnabled(false);
+    reportLocks();
     if (status != ExitUnknown && !m_plans.isAwaited())
         return m_plans.settle([this, status] { Q_EMIT finished(status); });
     QMetaObject::invokeMethod(
         this, [this, status] { Q_EMIT finished(status); }, Qt::QueuedConnection);
+}
+
+void GuideFollow::reportLocks()
+{
+    for (const GuideText &left : m_session ? m_session->locksLeft() : std::vector<GuideText>())
+        complain(m_terminal.errors, left.english());
 }
 
 void GuideFollow::fail(const Error &error)
@@ -163,7 +169,7 @@ bool GuideFollow::begin()
     connect(
         m_session.get(), &RolloutSession::changed, this,
         [this] {
-            if (goAhead())
+            if (goAhead() || (m_printer && m_rollout->state().isOver()))
                 follow();
         },
         Qt::QueuedConnection);
@@ -292,7 +298,7 @@ bool GuideFollow::hasStopped() const
 void GuideFollow::endIfDeserted()
 {
     const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
-    if (!m_isDeserted || !stop || m_isFinished || m_asked)
+    if (!m_isDeserted || !stop || m_isFinished || m_asked || m_rollout->state().isOver())
         return;
     const qint64 seconds = stop->since.secsTo(m_clock.utc());
     const bool isDraining = stop->kind == RunStop::Kind::Held && soak::setsAside(*m_rollout->state().current());
@@ -300,12 +306,15 @@ void GuideFollow::endIfDeserted()
     if (stop->lasts() ? isDraining && seconds < 300 : !needsAnswer || seconds < 30)
         return;
     m_printer->interrupted();
-    fail({u"run.stopped"_s, u"the run needs a person, and standard input has ended"_s});
+    fail({u"run.stopped"_s, m_flooded ? u"the run needs a person, and standard input only repeats one line"_s
+                                      : u"the run needs a person, and standard input has ended"_s});
 }
 
 void GuideFollow::conclude()
 {
     const RolloutState &state = m_rollout->state();
+    if (m_session->isUnlocking())
+        return;
     if (m_options.aborts)
         end(state.phase == RolloutPhase::Aborted ? 0 : StatusFailed);
     else if (state.isOver()) // whoever asked for an upgrade must not take its finished rollback for a success
@@ -356,6 +365,9 @@ void GuideFollow::look()
         return;
     m_session->observe();
     follow();
+    if (const QString awaited = awaitedAnswer();
+        m_flooded && std::exchange(*m_flooded, awaited) != awaited && !awaited.isEmpty() && !m_isFinished)
+        m_input->setEnabled(true);
 }
 
 /// After anything may have changed: reports new trouble, and does what is left to this program.
@@ -463,10 +475,10 @@ void GuideFollow::answer(const QString &line)
     const QString text = line.trimmed();
     if (m_asked && !m_isFinished)
         return answerGoAhead(text);
-    if (!m_printer || m_isFinished)
+    if (!m_printer || m_isFinished || m_rollout->state().isOver())
         return;
     if (m_pasted && text != u".") {
-        if (m_pasted->size() < LongestPaste)
+        if (m_pasted->size() < LongestProof)
             *m_pasted += line + u'\n';
         return;
     }
@@ -542,6 +554,11 @@ void GuideFollow::answer(const QString &line)
     follow();
 }
 
+QString GuideFollow::awaitedAnswer() const
+{
+    return m_asked || m_offer ? u"the name"_s : m_printer ? m_printer->asked() : QString();
+}
+
 void GuideFollow::readInput()
 {
     const std::optional<QByteArray> bytes = streams::readSome(streams::In, 4096);
@@ -551,22 +568,24 @@ void GuideFollow::readInput()
         m_input->setEnabled(false); // nobody types: it goes on by what is seen
         m_isDeserted = true;
         if (m_asked) // its last line may lack the line break
-            answerGoAhead(QString::fromUtf8(std::exchange(m_typed, {})).trimmed());
+            answerGoAhead(m_typed.takeRest().trimmed());
         return endIfDeserted();
     }
-    m_typed.append(*bytes);
+    QStringList lines = m_typed.take(*bytes);
+    if (!m_pasted && TypedLines::isFlood(lines)) { // it counts once, and again for each new question
+        lines.resize(1);
+        m_flooded = awaitedAnswer();
+        m_isDeserted = true;
+        m_input->setEnabled(false);
+    }
     const auto asked = [this] { return m_printer ? m_printer->asked() : QString(); };
     const QString visible = asked();
-    for (qsizetype end = m_typed.indexOf('\n'); end >= 0; end = m_typed.indexOf('\n')) {
-        const QString line = QString::fromUtf8(m_typed.first(end));
-        m_typed.remove(0, end + 1);
+    for (const QString &line : std::as_const(lines)) {
         if (!m_pasted && isYes(line) && asked() != visible)
             m_printer->say(u"That yes came before this question, so it does not count."_s);
         else
             answer(line);
     }
-    if (m_typed.size() > LongestLine)
-        m_typed.clear();
 }
 
 } // namespace rollcall

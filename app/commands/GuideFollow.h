@@ -5,10 +5,10 @@
 #include "alerts/sharing/SharedPlans.h"
 #include "commands/Command.h"
 #include "commands/GuidePrinter.h"
+#include "commands/TypedLines.h"
 #include "guide/rollout/RolloutSession.h"
 #include "watch/Watch.h"
 
-#include <QByteArray>
 #include <QObject>
 #include <functional>
 #include <memory>
@@ -93,6 +93,9 @@ private:
     /// Whether there was something to confirm.
     bool confirmManual();
     void readInput();
+    /// What a line would be an answer to; empty if nothing is asked.
+    QString awaitedAnswer() const;
+    void reportLocks();
     void warnOfOthers();
     void report(const Result<void> &result);
     void fail(const Error &error);
@@ -114,10 +117,11 @@ private:
     std::optional<RunScope> m_granted; ///< for the session that begins next
     QString m_askedFor;                ///< the step that no go-ahead covered
     bool m_turnsAfterCommand = false;
-    bool m_isDeserted = false; ///< standard input has ended
-    QString m_pastedFor;       ///< the gate
-    QString m_performed;       ///< the step
-    QByteArray m_typed;
+    bool m_isDeserted = false;        ///< standard input has ended, or repeats one line
+    std::optional<QString> m_flooded; ///< in the latter case, the last awaitedAnswer()
+    QString m_pastedFor;              ///< the gate
+    QString m_performed;              ///< the step
+    TypedLines m_typed;
     std::optional<QString> m_pasted;    ///< lines of a paste that goes on
     std::optional<TimePoint> m_sweptAt; ///< when the first sweep ended
     QString m_trouble;

@@ -18,7 +18,7 @@ public:
     /// `id`: hexadecimal digits that identify this run on the host.
     RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *parent = nullptr);
 
-    /// The host enforces `limit`, with or without a connection.
+    /// The host enforces `limit`, with or without a connection. 0: there is none.
     void start(Milliseconds limit);
     /// Finds the output and result of an earlier start(), also by another process. Starts nothing.
     void follow();

@@ -16,12 +16,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString terminalScript(const std::vector<RemoteCommand> &commands, const QString &prompt)
+QString terminalScript(const std::vector<TerminalCommand> &commands, const QString &prompt)
 {
     QStringList shown{u"printf"_s, u"%s\\n\\n"_s};
     QString steps;
-    for (const RemoteCommand &command : commands) {
-        shown << command.login + u"$ "_s + command.shell;
+    for (const auto &[command, text] : commands) {
+        shown << command.login + u"$ "_s + text;
         QStringList ssh{u"ssh"_s, u"-t"_s, u"-o"_s, u"RemoteCommand=none"_s};
         if (!command.jumpHost.isEmpty())
             ssh << u"-J"_s << command.jumpHost;
@@ -37,7 +37,7 @@ QString terminalScript(const std::vector<RemoteCommand> &commands, const QString
 
 } // namespace
 
-bool openInTerminal(const std::vector<RemoteCommand> &commands, const QString &prompt)
+bool openInTerminal(const std::vector<TerminalCommand> &commands, const QString &prompt)
 {
     // What precedes the command, where it is not `-e`.
     const QMap<QString, QStringList> options{{u"xdg-terminal-exec"_s, {}},
@@ -47,12 +47,12 @@ bool openInTerminal(const std::vector<RemoteCommand> &commands, const QString &p
                                              {u"mate-terminal"_s, {u"-x"_s}}};
     QStringList names{qEnvironmentVariable("TERMINAL"), u"xdg-terminal-exec"_s, u"x-terminal-emulator"_s, u"konsole"_s};
     names << options.keys() << u"xterm"_s;
+    const bool runsHere = std::ranges::any_of(
+        commands, [](const TerminalCommand &each) { return each.remote.login == RemoteCommand::Here; });
     for (const QString &name : std::as_const(names)) {
         QProcess terminal;
         terminal.setProgram(name.isEmpty() ? name : QStandardPaths::findExecutable(name));
-        terminal.setProcessEnvironment(
-            std::ranges::count(commands, QString(RemoteCommand::Here), &RemoteCommand::login) > 0 ? userEnvironment()
-                                                                                                  : childEnvironment());
+        terminal.setProcessEnvironment(runsHere ? userEnvironment() : childEnvironment());
         terminal.setArguments(options.value(QFileInfo(name).fileName(), {u"-e"_s})
                               << u"sh"_s << u"-c"_s << terminalScript(commands, prompt));
         if (!terminal.program().isEmpty() && terminal.startDetached())

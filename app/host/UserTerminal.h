@@ -8,8 +8,14 @@
 
 namespace rollcall {
 
+struct TerminalCommand
+{
+    RemoteCommand remote;
+    QString shown; ///< as the person consented to it
+};
+
 /// Opens the user's terminal, which shows the commands and `prompt`, and after Enter runs them over ssh up to the first
 /// failure. ssh and sudo can ask for passwords there. Returns false if no terminal could be started.
-bool openInTerminal(const std::vector<RemoteCommand> &commands, const QString &prompt);
+bool openInTerminal(const std::vector<TerminalCommand> &commands, const QString &prompt);
 
 } // namespace rollcall

@@ -4,7 +4,7 @@
 # The host's side of RemoteRun. A run is a folder. Its supervisor holds `lock` and finally writes `status`, so a free
 # lock without a status means that it was killed or the host rebooted.
 
-# Arguments: time limit in seconds, umask, shell, command.
+# Arguments: time limit in seconds or 0, umask, shell, command.
 # shellcheck disable=SC2016
 supervisor='
 uptime() { cut -d. -f1 /proc/uptime; }
@@ -13,7 +13,7 @@ end=$(($(uptime) + $1))
 group=$!
 result=
 while [ -z "$result" ] && sleep 0.2 9>&- && kill -0 $group; do
-  [ "$(uptime)" -le $end ] || result=timeout
+  [ "$1" -eq 0 ] || [ "$(uptime)" -le $end ] || result=timeout
   [ ! -e cancel ] || result=cancelled
 done
 tries=0

@@ -3,6 +3,7 @@
 // The questions before a command runs on a host, or is stopped there.
 #include "alerts/ClusterAlerts.h"
 #include "guide/procedure/Rehearsal.h"
+#include "guide/run/RunListing.h"
 #include "ui/guide/GoAheadDialog.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuidePage.h"
@@ -20,22 +21,23 @@ namespace {
 std::vector<Prompts::Confirmation::Section> consentDetails(const StepOffer &offer)
 {
     std::vector<Prompts::Confirmation::Section> sections;
-    const auto add = [&sections](const QString &heading, const QString &line) {
+    const auto add = [&sections](const QString &heading, const QString &command) {
         if (sections.empty() || sections.back().heading != heading)
             sections.push_back({heading, {}});
-        sections.back().lines << line;
+        sections.back().lines +=
+            command.contains(u'\n') ? RunListing::linesOf(command) : QStringList{u"$ "_s + command};
     };
 
     for (const ProcedureCommand &each : offer.byHand)
         add(each.host.isEmpty() ? GuidePage::tr("Not included: run this yourself on this computer")
                                 : GuidePage::tr("Not included: run this yourself on %1").arg(Wording::plain(each.host)),
-            u"$ "_s + each.run);
+            each.run);
     for (const StepOffer::Command &each : offer.commands) {
         const QString jump = each.remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(each.remote.jumpHost);
         add(each.remote.login == RemoteCommand::Here
                 ? GuidePage::tr("On this computer")
                 : GuidePage::tr("On %1 (ssh %2)").arg(Wording::plain(each.host), QString(jump + each.remote.login)),
-            u"$ "_s + each.remote.shell);
+            each.remote.shell);
     }
     return sections;
 }
@@ -142,6 +144,9 @@ void GuidePage::runStep(const QString &action)
     Prompts::Confirmation question{
         .title = guide_words::text(step.title),
         .text = isInTerminal ? tr("Open your terminal with these commands?")
+                : offer.limit == Milliseconds(0)
+                    ? tr("Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a "
+                         "password, your terminal opens instead.")
                 : !offer.needsSsh()
                     ? tr("Run these commands, in this order? The first failure stops the rest, and each may "
                          "take up to %1.")

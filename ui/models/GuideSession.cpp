@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideSession.h"
 
+#include "ui/models/GuideWords.h"
+
 namespace rollcall {
 
 Result<std::unique_ptr<GuideSession>> GuideSession::open(OpenClusters &clusters, ClusterKey cluster, Clock &clock,
@@ -50,6 +52,8 @@ QStringList GuideSession::troubles() const
     if (!m_session->dumpTrouble().isEmpty())
         troubles << tr("A node's goroutines cannot be saved, and a restart will lose them: %1")
                         .arg(m_session->dumpTrouble());
+    for (const GuideText &left : isUnlocking() ? std::vector<GuideText>() : m_session->locksLeft())
+        troubles << guide_words::text(left);
     return troubles;
 }
 

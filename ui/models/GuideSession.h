@@ -35,6 +35,7 @@ public:
     const RunStop *stop() const { return goAhead() ? goAhead()->stop() : nullptr; }
     /// Whether Rollcall does the current step, rather than the user.
     bool isRunning() const { return goAhead() && !(stop() && stop()->isPersonsTurn()); }
+    bool isUnlocking() const { return m_session->isUnlocking(); }
     ClusterKey cluster() const { return m_cluster; }
     const RolloutState &state() const { return rollout().state(); }
     /// For what the user does: pause, confirm, override and so on.
@@ -43,7 +44,7 @@ public:
     /// Runs the current step over ssh.
     StepRunner &runner() { return m_session->runner(); }
     const StepRunner &runner() const { return m_session->runner(); }
-    /// Problems to show to the user: the journal cannot be written, or other processes cannot be told. Empty: none.
+    /// Problems to show to the user: with the journal, other processes or the hosts' locks. Empty: none.
     QStringList troubles() const;
 
 Q_SIGNALS:

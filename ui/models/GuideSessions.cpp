@@ -73,7 +73,7 @@ GuideSessions::GuideSessions(OpenClusters &clusters, Clock &clock, Places places
         if (session == m_sessions.end())
             return;
         const bool isOver = session->second->state().isOver();
-        m_sessions.erase(session);
+        retire(cluster);
         Q_EMIT changed(cluster);
         if (!isOver)
             search(); // it can be continued once the cluster is open again
@@ -169,7 +169,7 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
     // The earlier one first: its end takes back what the watch was told.
     if (const GuideSession *earlier = of(cluster))
         m_times.insert(m_times.begin(), pastTimesOf(earlier->state()));
-    m_sessions.erase(cluster);
+    retire(cluster);
     GuideSession &session = *m_sessions.emplace(cluster, std::move(opened).value()).first->second;
     connect(&session, &GuideSession::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
     if (const std::optional<PastRollback> rollback = pastRollbackOf(session.state()))
@@ -206,8 +206,22 @@ void GuideSessions::close(ClusterKey cluster)
     if (!session || !session->state().isOver())
         return;
     m_times.insert(m_times.begin(), pastTimesOf(session->state()));
-    m_sessions.erase(cluster);
+    retire(cluster);
     Q_EMIT changed(cluster);
+}
+
+void GuideSessions::retire(ClusterKey cluster)
+{
+    auto entry = m_sessions.extract(cluster);
+    if (!entry || !entry.mapped()->isUnlocking())
+        return;
+    GuideSession *session = entry.mapped().release();
+    session->setParent(this);
+    session->disconnect(this);
+    connect(session, &GuideSession::changed, this, [session] {
+        if (!session->isUnlocking())
+            session->deleteLater();
+    });
 }
 
 bool GuideSessions::mayRun(ClusterKey cluster) const

@@ -110,6 +110,8 @@ Q_SIGNALS:
 private:
     void search(std::function<void()> done = {});
     Result<void> open(ClusterKey cluster, RolloutSession::Options options);
+    /// Takes the cluster's session away, but lets it finish removing its locks.
+    void retire(ClusterKey cluster);
     void forget(const QString &journal);
     void announceAll();
 

@@ -18,7 +18,7 @@ class Comparison;
 
 /// What a gate asks of the cluster, or of a person.
 enum class GateKind {
-    Stopped,              ///< the nodes' ports refuse; a timeout is not a clean stop
+    Stopped,              ///< their ports refuse, or their hosts confirm it; a timeout alone is no clean stop
     Restarted,            ///< another process answers since
     Healthy,              ///< with database and file store, by the thorough question
     Version,              ///< they run the expected version
@@ -124,6 +124,8 @@ struct GateContext
     const Statement *statement = nullptr; ///< absent: nobody said anything
     /// Nodes that were proven to be stopped, and when: whoever answers later is another process.
     const std::map<QString, TimePoint> *stopped = nullptr;
+    /// Nodes whose hosts confirmed that they stopped the service, and when.
+    std::map<QString, TimePoint> confirmedStops = {};
     /// By node, oldest first: one state alone tells no rate.
     const std::map<QString, std::vector<RequestSample>> *requests = nullptr;
     /// The only node that this computer reached through the proxy before the procedure; see gates::stickyNodeOf().

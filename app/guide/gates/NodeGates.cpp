@@ -86,6 +86,38 @@ NodeResult failed(const Judging &judging, const TargetState &node, const Outcome
             last.at};
 }
 
+NodeResult stoppedAsSeen(const Judging &judging, const TargetState &node)
+{
+    const Outcome *last = judging.lastExchange(node);
+    if (!last)
+        return notAsked();
+    if (isMissedByProxy(judging, node, *last))
+        return {Verdict::Holds,
+                QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer the proxy."),
+                "{nodes} do not answer the proxy.",
+                {},
+                last->at};
+    if (isOwnAnswer(judging, node, *last))
+        return {Verdict::NotYet,
+                QT_TRANSLATE_N_NOOP("Wording", "{nodes} still answers."),
+                "{nodes} still answer.",
+                {},
+                last->at};
+    return failed(judging, node, *last);
+}
+
+bool hasAnsweredAfter(const Judging &judging, const TargetState &node, TimePoint at)
+{
+    if (node.facts.identity && node.facts.identity->at > at)
+        return true;
+    return std::ranges::any_of(node.facts.outcomes, [&](const auto &entry) {
+        const auto spec = node.facts.specs.find(entry.first);
+        return spec != node.facts.specs.end() &&
+               (spec->second->isPrimary || spec->second->kind == ProbeInfo::Kind::Http) && entry.second.at > at &&
+               isOwnAnswer(judging, node, entry.second);
+    });
+}
+
 /// An exchange with the url that was given up: the thorough one waits for database and file store.
 const Outcome *hanging(const Judging &judging, const TargetState &node)
 {
@@ -198,22 +230,21 @@ QString releaseOf(const TargetState &node)
 
 NodeResult stopped(const Judging &judging, const TargetState &node)
 {
-    const Outcome *last = judging.lastExchange(node);
-    if (!last)
-        return notAsked();
-    if (isMissedByProxy(judging, node, *last))
-        return {Verdict::Holds,
-                QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer the proxy."),
-                "{nodes} do not answer the proxy.",
-                {},
-                last->at};
-    if (isOwnAnswer(judging, node, *last))
+    NodeResult seen = stoppedAsSeen(judging, node);
+    const auto confirmed = judging.context.confirmedStops.find(nameOf(node));
+    if (seen.verdict == Verdict::Holds || confirmed == judging.context.confirmedStops.end())
+        return seen;
+    if (hasAnsweredAfter(judging, node, confirmed->second))
         return {Verdict::NotYet,
-                QT_TRANSLATE_N_NOOP("Wording", "{nodes} still answers."),
-                "{nodes} still answer.",
-                {},
-                last->at};
-    return failed(judging, node, *last);
+                QT_TRANSLATE_N_NOOP("Wording", "{nodes} has answered since its service was stopped."),
+                "{nodes} have answered since their services were stopped.",
+                {{u"afterStop"_s, 1}},
+                seen.at};
+    return {Verdict::Holds,
+            QT_TRANSLATE_N_NOOP("Wording", "The host of {nodes} has stopped the service."),
+            "The hosts of {nodes} have stopped the service.",
+            {},
+            confirmed->second};
 }
 
 NodeResult restarted(const Judging &judging, const TargetState &node)

@@ -24,6 +24,8 @@ QJsonObject CommandRun::toJson() const
                        {u"output"_s, output}, {u"bytes"_s, bytes}};
     if (status == RunStatus::Exited)
         object.insert(u"exitStatus"_s, exitStatus);
+    if (!lockedHost.isEmpty())
+        object.insert(u"lockedHost"_s, lockedHost);
     return object;
 }
 
@@ -42,7 +44,8 @@ std::optional<CommandRun> CommandRun::fromJson(const QJsonObject &object)
                       .status = *status,
                       .exitStatus = *status == RunStatus::Exited ? object["exitStatus"_L1].toInt(-1) : 0,
                       .output = OutputFilter::plainLines(object["output"_L1].toString()),
-                      .bytes = std::max(0, object["bytes"_L1].toInt())};
+                      .bytes = std::max(0, object["bytes"_L1].toInt()),
+                      .lockedHost = plainText(object["lockedHost"_L1].toString(), 400)};
 }
 
 } // namespace rollcall

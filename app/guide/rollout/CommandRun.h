@@ -26,6 +26,8 @@ struct CommandRun
     /// What the journal says was run, if the step has other commands now. Only a record: never offered or run.
     std::optional<QString> formerCommand = {};
     QDateTime startedAt = {}; ///< from the event that began it
+    QDateTime endedAt = {};   ///< from the event that ended it
+    QString lockedHost = {};  ///< whose lock it takes first, as the step names the host; empty: none
 
     /// The text of the command, for a transcript.
     QString commandIn(const ProcedureStep &ownStep) const;

@@ -38,6 +38,9 @@ struct Outage
 {
     QDateTime lastGood; ///< when they were last seen not to; `since` if never
     QDateTime since;
+
+    /// Whether it was there already when this process began to follow the procedure.
+    bool isOlder() const { return lastGood == since; }
 };
 
 /// Adds up the impact from one state of the watch to the next.

@@ -6,6 +6,7 @@
 #include "base/JournalEnding.h"
 #include "guide/plan/LastingChanges.h"
 #include "guide/procedure/FirstStart.h"
+#include "guide/rollout/HostLock.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/RolloutReport.h"
@@ -217,6 +218,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
                                                      target->settings.name, Wording::plain(*target->version))};
     }
     request.values.insert(u"priorAccount"_s, accountForRollback(state, cluster));
+    hostLock::handOver(state, request);
     // As if it were still under way: a journal that is over opens with any cluster file.
     RolloutState open = state;
     open.phase = RolloutPhase::Entering;

@@ -8,6 +8,7 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/ServiceStops.h"
 #include "guide/rollout/Statements.h"
 #include "guide/rollout/UnplannedVersion.h"
 #include "guide/soak/Hold.h"
@@ -213,6 +214,12 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
         // An earlier gap may be the user's own command restarting the service.
         if (const Statement *ran = statementFor(m_state, step->exit.front()); ran && ran->proof)
             context.since = pointOf(ran->utc);
+    }
+    if (gate.kind == GateKind::Stopped) {
+        for (const auto &[node, utc] : confirmedStopsOf(m_state)) {
+            if (const TimePoint at = pointOf(utc); m_clock.now() - at >= StopGrace)
+                context.confirmedStops.emplace(node, at);
+        }
     }
     context.before = &m_state.before;
     context.stopped = &stopped;

@@ -50,6 +50,9 @@ public:
         std::function<QString(const QString &)> redact = {};
     };
 
+    /// After a stop command has succeeded, a server that still runs gets this long to show it by answering.
+    static constexpr Milliseconds StopGrace{1000};
+
     /// Writes a new journal at `path`. `state` tells what was before; refused while it does not (`rollout.too_early`),
     /// or lacks a node of the plan (`rollout.other_cluster`). Besides: the errors of Journal::create().
     static Result<std::unique_ptr<Rollout>> start(ProcedurePlan plan, const ClusterState &state, const QString &path,
@@ -66,6 +69,8 @@ public:
 
     const RolloutState &state() const { return m_state; }
     const QString &journalPath() const { return m_journal.path(); }
+    /// Who is in charge in this process.
+    const QString &person() const { return m_options.person; }
     /// Those of the current step, entry gates first, by the last observe(). Entry gates have to hold for the whole
     /// step.
     /// Then those of earlier steps that no longer hold: nothing goes on until they do.

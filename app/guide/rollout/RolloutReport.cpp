@@ -5,6 +5,7 @@
 #include "document/HtmlWriter.h"
 #include "guide/gates/GateWording.h"
 #include "guide/rollout/Expectations.h"
+#include "guide/rollout/HostLock.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Hold.h"
 #include "health/wording/Phrases.h"
@@ -443,6 +444,8 @@ GuideText outcomeText(const CommandRun &run)
 {
     static const QRegularExpression FullDisk(
         u"No space left on device|Disk quota exceeded|The disk of .* is too full"_s);
+    if (auto refusal = run.hasSucceeded() ? std::nullopt : hostLock::refusalIn(run.output, run.login))
+        return *std::move(refusal);
     const char *text = [&run] {
         switch (run.status) {
         case RunStatus::Running:

@@ -5,11 +5,13 @@
 #include "guide/rollout/OtherProcedure.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/SavedGoroutines.h"
+#include "guide/run/Unlocking.h"
 
 #include <QDir>
 #include <QFile>
 #include <QLockFile>
 #include <QPointer>
+#include <QScopedValueRollback>
 
 namespace rollcall {
 
@@ -63,6 +65,10 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
       m_clock(clock),
       m_rollout(std::move(rollout)),
       m_runner(*m_rollout, clock),
+      m_judging(clock.makeTimer([this] {
+          if (!m_rollout->state().isOver())
+              observe();
+      })),
       m_proceeding(clock.makeTimer([this] { proceed(); })),
       m_options{.workFolder = options.workFolder,
                 .isRehearsal = options.isRehearsal,
@@ -79,7 +85,10 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
         if (m_goAhead)
             m_proceeding->startAt(m_clock.now());
     });
-    connect(&m_runner, &StepRunner::stopped, this, [this] { m_cluster.probeNow({}); });
+    connect(&m_runner, &StepRunner::stopped, this, [this] {
+        m_cluster.probeNow({});
+        m_judging->startAt(m_clock.now() + Rollout::StopGrace + Milliseconds(50));
+    });
 }
 
 RolloutSession::~RolloutSession()
@@ -114,6 +123,7 @@ Result<RolloutSession::Options> RolloutSession::turnBack()
     Result<ProcedurePlan> plan = wayBack();
     if (!plan)
         return plan.error();
+    const QScopedValueRollback turning(m_isTurning, true);
     if (const Result<void> aborted = state.isOver() ? Result<void>() : m_rollout->abort(u"rollback"_s); !aborted)
         return aborted.error();
     back.plan = std::move(plan).value();
@@ -147,7 +157,8 @@ void RolloutSession::run(RunScope shown)
                          .trouble = [this] { return m_runner.trouble(); },
                          .check =
                              [this](const std::vector<StepOffer::Command> &checks, LoginCheck::Done done) {
-                                 m_logins = std::make_unique<LoginCheck>(m_clock, checks, std::move(done));
+                                 m_logins =
+                                     std::make_unique<LoginCheck>(m_clock, m_rollout->state(), checks, std::move(done));
                              },
                          .rehearse =
                              [this](const GoAhead::Done &done) {
@@ -189,11 +200,30 @@ void RolloutSession::proceed()
 void RolloutSession::follow()
 {
     publishWork();
-    if (m_rollout->state().isOver())
+    if (m_rollout->state().isOver()) {
         m_work.reset();
-    else
+        unlock();
+    } else {
         probeEarly();
+    }
     Q_EMIT changed();
+}
+
+void RolloutSession::unlock()
+{
+    if (!m_isTurning && !m_unlocking)
+        m_unlocking =
+            std::make_unique<Unlocking>(m_clock, *m_rollout, *m_cluster.state()->file, [this] { Q_EMIT changed(); });
+}
+
+bool RolloutSession::isUnlocking() const
+{
+    return m_unlocking && m_unlocking->isRunning();
+}
+
+std::vector<GuideText> RolloutSession::locksLeft() const
+{
+    return m_unlocking ? m_unlocking->left() : std::vector<GuideText>();
 }
 
 void RolloutSession::openWork()

@@ -15,6 +15,8 @@
 
 namespace rollcall {
 
+class Unlocking;
+
 /// A procedure in progress on a watched cluster, under the command or the window. Passes each state to the rollout,
 /// tells the watch and other processes what is planned, and has nodes probed early when a gate waits for them.
 class RolloutSession final : public QObject
@@ -76,6 +78,11 @@ public:
     /// Null: there is none.
     GoAhead *goAhead() const { return m_goAhead.get(); }
 
+    /// Whether the procedure is over, and its hosts' locks are still being removed. changed() tells the end.
+    bool isUnlocking() const;
+    /// What a person has to run on the hosts that are not known to be unlocked by now.
+    std::vector<GuideText> locksLeft() const;
+
     Rollout &rollout() { return *m_rollout; }
     StepRunner &runner() { return m_runner; }
     /// Why other processes cannot be told of the work; empty if they can.
@@ -91,6 +98,7 @@ private:
     RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options);
     void follow();
     void proceed();
+    void unlock();
     void openWork();
     void publishWork();
     /// Writes new dumps, and what could not be written before.
@@ -103,9 +111,12 @@ private:
     StepRunner m_runner;
     std::unique_ptr<GoAhead> m_goAhead;
     std::unique_ptr<LoginCheck> m_logins;
+    std::unique_ptr<Unlocking> m_unlocking;
+    std::unique_ptr<Timer> m_judging;    ///< after a command, since a probe that hangs brings no new state
     std::unique_ptr<Timer> m_proceeding; ///< so that a run never acts from within a change of the rollout
     std::unique_ptr<OngoingWork> m_work; ///< null once the procedure is over, or if it cannot be written
     bool m_isNewWork = false;
+    bool m_isTurning = false; ///< its rollback takes over the locks
     QString m_workTrouble;
     QString m_dumpTrouble;
     PlannedWork m_published;

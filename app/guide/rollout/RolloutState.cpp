@@ -362,6 +362,8 @@ void RolloutState::take(const RolloutEvent &event)
         runs.back().exitStatus = event.run.exitStatus;
         runs.back().output += event.run.output;
         runs.back().bytes = event.run.bytes;
+        if (event.run.status != RunStatus::Running)
+            runs.back().endedAt = event.utc;
         break;
     case Kind::Paused:
         isPaused = true;

@@ -37,6 +37,29 @@ bool stopsNodes(const ProcedureStep &step)
     return std::ranges::count(step.exit, GateKind::Stopped, &Gate::kind) > 0;
 }
 
+/// Those of the nodes that were seen to be healthy with their database, since a command may last have touched that.
+QStringList seenHealthy(QStringList nodes, const RolloutState &state, const ClusterState &cluster)
+{
+    const ProcedureKind &kind = state.plan->request.kind();
+    const bool touchesDatabase = kind.isRestore() || kind.isDatabaseUpgrade() || kind.isFailover();
+    GateContext context;
+    if (touchesDatabase && !state.runs.empty()) {
+        const QDateTime since = state.openRun() ? state.runs.back().startedAt : state.runs.back().endedAt;
+        context.since = cluster.at - Milliseconds(since.msecsTo(cluster.utc));
+    }
+    nodes.removeIf([&](const QString &node) {
+        return !evaluateGate({.kind = GateKind::Healthy, .nodes = {node}}, cluster, context).holds();
+    });
+    return nodes;
+}
+
+bool hasStarted(const RolloutState &state, const ProcedureStep &step)
+{
+    return std::ranges::any_of(state.runs, [&step](const CommandRun &run) {
+        return run.step == step.id && run.status != RunStatus::NotStarted;
+    });
+}
+
 const ConfigFact *configOf(const QString &node, const ClusterState &cluster)
 {
     const auto target = std::ranges::find(cluster.targets, node, [](const auto &each) { return each->settings.name; });
@@ -124,9 +147,10 @@ GuideText usersNow(const Rollout &rollout)
     if (!held.isEmpty())
         return guideText(QT_TRANSLATE_NOOP("Wording", "Any users who reach {nodes} may be affected."),
                          {{u"nodes"_s, namesValue(held)}});
-    return serving.isEmpty() ? guideText(QT_TRANSLATE_NOOP("Wording", "It is not known whether users are served."))
+    const QStringList healthy = seenHealthy(serving, rollout.state(), cluster);
+    return healthy.isEmpty() ? guideText(QT_TRANSLATE_NOOP("Wording", "It is not known whether users are served."))
                              : guideText(QT_TRANSLATE_NOOP("Wording", "Users are served by {nodes}."),
-                                         {{u"nodes"_s, namesValue(serving)}});
+                                         {{u"nodes"_s, namesValue(healthy)}});
 }
 
 std::vector<GuideText> changesSoFar(const Rollout &rollout)
@@ -148,8 +172,7 @@ std::vector<GuideText> changesSoFar(const Rollout &rollout)
             };
             const bool isEven = isDone && ((!step.settles.isEmpty() && step.worked.isEmpty()) ||
                                            std::ranges::any_of(std::span(plan.steps).first(state.step), settles));
-            if (isEven || isPreparation(step) ||
-                (!isDone && std::ranges::count(state.runs, step.id, &CommandRun::step) == 0))
+            if (isEven || isPreparation(step) || (!isDone && !hasStarted(state, step)))
                 continue;
             changes.push_back(guideText(isDone ? QT_TRANSLATE_NOOP("Wording", "Done: {step}.")
                                                : QT_TRANSLATE_NOOP("Wording", "Begun, but not finished: {step}."),
@@ -160,6 +183,9 @@ std::vector<GuideText> changesSoFar(const Rollout &rollout)
     if (!finished.isEmpty())
         changes.insert(changes.begin(), guideText(QT_TRANSLATE_NOOP("Wording", "Done: all steps for {nodes}."),
                                                   {{u"nodes"_s, namesValue(finished)}}));
+    if (changes.empty() && plan.isRollback() &&
+        !std::ranges::all_of(std::span(plan.steps).subspan(state.step), isPreparation))
+        return {guideText(QT_TRANSLATE_NOOP("Wording", "The changes that are to be rolled back are still in place."))};
     if (changes.empty())
         return {guideText(QT_TRANSLATE_NOOP("Wording", "Nothing that users would notice."))};
     if (plan.kind().isUpgrade())

@@ -9,11 +9,13 @@
 #include "diagnosis/checks/Checks.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/ServiceStops.h"
 #include "guide/rollout/UnplannedVersion.h"
 #include "guide/soak/Hold.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/state/RestartRisk.h"
+#include "health/state/SiteShape.h"
 #include "health/wording/CauseWording.h"
 
 #include <algorithm>
@@ -52,17 +54,54 @@ Milliseconds timeTaken(const RolloutState::StepTimes &times, const QDateTime &ut
     return Milliseconds(times.enteredAt.msecsTo(times.doneAt.isValid() ? times.doneAt : utc));
 }
 
-const char *likelyReason(const GateStatus &awaited, bool isFirstStart)
+/// Whether systemd or Docker says so of each of these nodes.
+bool doServicesRun(const QStringList &nodes, const ClusterState &cluster)
+{
+    return std::ranges::count_if(cluster.targets, [&nodes](const TargetStatePtr &target) {
+               const QString state = target->facts.inspected[u"host"][u"unit"][u"state"].toString();
+               return nodes.contains(target->settings.name) && (state == u"active" || state == u"running");
+           }) == nodes.size();
+}
+
+const char *whyNotBack(const GateStatus &awaited, const ClusterState &cluster, bool isFirstStart)
+{
+    const bool runs = doServicesRun(awaited.gate.nodes, cluster);
+    if (runs && isOnlyBehindProxy(*cluster.file))
+        return QT_TRANSLATE_NOOP("Wording", "The host says that the service runs. Read its log; if it is ready, reload "
+                                            "the proxy, which may still use an old address.");
+    if (isFirstStart)
+        return QT_TRANSLATE_NOOP("Wording", "The server may still be migrating the database. Read its log, "
+                                            "and do not stop it while a migration runs.");
+    if (runs)
+        return QT_TRANSLATE_NOOP("Wording", "The host says that the service runs. Read its log, then fix the cause or "
+                                            "roll back.");
+    if (isOnlyBehindProxy(*cluster.file))
+        return QT_TRANSLATE_NOOP("Wording", "Either the service does not run, or the proxy does not reach it. Read its "
+                                            "log, then fix the cause or roll back.");
+    return QT_TRANSLATE_NOOP(
+        "Wording", "The service was not started, or it fails to start. Read its log, then fix the cause or roll back.");
+}
+
+/// Those that stopped the nodes which have to be stopped for this step, and are not.
+std::vector<ProcedureCommand> stopCommandsFor(const std::vector<GateStatus> &unsafe, const RolloutState &state)
+{
+    std::vector<ProcedureCommand> commands;
+    for (const GateStatus &each : unsafe) {
+        for (const QString &node : each.gate.kind == GateKind::Stopped ? each.gate.nodes : QStringList()) {
+            if (const ProcedureStep *stop = stopStepOf(state, node))
+                std::ranges::copy_if(stop->commands, std::back_inserter(commands),
+                                     [&node](const ProcedureCommand &command) { return command.host == node; });
+        }
+    }
+    return commands;
+}
+
+const char *likelyReason(const GateStatus &awaited, const ClusterState &cluster, bool isFirstStart)
 {
     const bool isSeenWrong = awaited.result.verdict == GateResult::Verdict::NotYet;
     switch (awaited.gate.kind) {
     case GateKind::Restarted:
-        if (isFirstStart)
-            return QT_TRANSLATE_NOOP("Wording", "The server may still be migrating the database. Read its log, "
-                                                "and do not stop it while a migration runs.");
-        return QT_TRANSLATE_NOOP(
-            "Wording",
-            "The service was not started, or it fails to start. Read its log, then fix the cause or roll back.");
+        return whyNotBack(awaited, cluster, isFirstStart);
     case GateKind::Stopped:
         return QT_TRANSLATE_NOOP("Wording", "The command was not run, it names another service, or something restarts "
                                             "the service. Check install.service in the cluster file.");
@@ -288,6 +327,8 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
                       *step));
         advice.commands = step->back.commands;
     }
+    if (advice.commands.empty() && !isOnlyUnknown)
+        advice.commands = stopCommandsFor(unsafe, state);
     advice.headline = aboutStep(headline, *step);
     return advice;
 }
@@ -385,8 +426,8 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
         advice.commands = failure->commands;
         return advice;
     }
-    advice.details.push_back(
-        aboutStep(likelyReason(*awaited, !first && endsWithGate(*step, GateKind::Migrations)), *step));
+    advice.details.push_back(aboutStep(
+        likelyReason(*awaited, *rollout.cluster(), !first && endsWithGate(*step, GateKind::Migrations)), *step));
     if (awaited->gate.kind == GateKind::Restarted || awaited->gate.kind == GateKind::Healthy)
         advice.commands = logCommands(*rollout.cluster(), awaited->gate.nodes);
     return advice;

@@ -3,6 +3,7 @@
 #include "guide/rollout/StepRunner.h"
 
 #include "cluster/RuleSettings.h"
+#include "guide/rollout/HostLock.h"
 #include "guide/rollout/RunProofs.h"
 #include "guide/rollout/StepAdvice.h"
 #include "host/RemoteRun.h"
@@ -22,11 +23,21 @@ namespace {
 constexpr qsizetype HeadLength = 100'000;
 constexpr qsizetype TailLength = 8000;
 
-template <class Commands>
-bool handToTerminal(const Commands &commands)
+bool takesLock(const RemoteCommand &command)
 {
-    std::vector<RemoteCommand> remote;
-    std::ranges::transform(commands, std::back_inserter(remote), &StepOffer::Command::remote);
+    return command.login != RemoteCommand::Here && hostLock::isNeededBy(command.shell);
+}
+
+/// They respect a lock but take none, because Rollcall could not remove it without the password.
+template <class Commands>
+bool handToTerminal(const RolloutState &state, const Commands &commands)
+{
+    std::vector<TerminalCommand> remote;
+    for (const StepOffer::Command &each : commands) {
+        remote.push_back({each.remote, each.remote.shell});
+        if (takesLock(each.remote))
+            remote.back().remote.shell = hostLock::checked(state, {each.host, each.remote.shell});
+    }
     return openInTerminal(remote, StepRunner::tr("Press Enter to run this, or Ctrl+C to leave it."));
 }
 
@@ -50,7 +61,9 @@ QString loginOf(const QString &host, const ClusterFile &file)
 
 StepOffer wholeOfferOf(const ProcedureStep &step, const ClusterFile &file)
 {
-    StepOffer offer{.step = step.id, .limit = file.rules->upgradeLimit};
+    // Killing a backup or a copy would only waste the time that it has taken.
+    const bool hasLimit = !step.traits.has(PlanTrait::CopiesDatabase) && !step.traits.has(PlanTrait::BacksUp);
+    StepOffer offer{.step = step.id, .limit = hasLimit ? file.rules->upgradeLimit : Milliseconds(0)};
     for (std::size_t i = 0; i < step.commands.size(); ++i) {
         const ProcedureCommand &command = step.commands[i];
         if (const QString login = loginOf(command.host, file); login.isEmpty() || step.isByHand)
@@ -156,7 +169,7 @@ Result<void> StepRunner::runInTerminal(const StepOffer &consented) const
 {
     if (Result<void> current = check(consented); !current)
         return current;
-    if (handToTerminal(consented.commands))
+    if (handToTerminal(m_rollout.state(), consented.commands))
         return {};
     return Error{u"rollout.no_terminal"_s,
                  tr("No terminal was found. Set the variable TERMINAL, or copy the commands.")};
@@ -164,11 +177,15 @@ Result<void> StepRunner::runInTerminal(const StepOffer &consented) const
 
 Result<void> StepRunner::startNext()
 {
-    const StepOffer::Command next = m_queue.front();
+    StepOffer::Command next = m_queue.front();
+    const bool locks = takesLock(next.remote);
+    if (locks)
+        next.remote.shell = hostLock::guarded(m_rollout.state(), {next.host, next.remote.shell}, m_rollout.person());
     Result<void> recorded = m_rollout.recordRun({.id = QUuid::createUuid().toString(QUuid::Id128),
                                                  .step = m_rollout.state().current()->id,
                                                  .command = next.index,
-                                                 .login = next.remote.login});
+                                                 .login = next.remote.login,
+                                                 .lockedHost = locks ? next.host : QString()});
     if (recorded) {
         attach(next.remote);
         m_remote->start(m_limit);
@@ -240,6 +257,8 @@ void StepRunner::end(RunStatus status, int exitStatus)
     // Whatever the exit status: a pipeline hides the failure of its first part.
     const bool needsPassword = status == RunStatus::Exited && asksForPassword(run.output + m_unsaved);
     run.status = needsPassword ? RunStatus::NeedsPassword : status;
+    if (status == RunStatus::Exited && exitStatus != 0 && hostLock::refusalIn(run.output + m_unsaved, {}))
+        run.status = RunStatus::NotStarted;
     run.exitStatus = run.status == RunStatus::Exited ? exitStatus : 0;
     run.output = std::exchange(m_unsaved, {});
     const bool isRecorded = m_rollout.recordRun(run).ok(); // if not, observe() asks the host again
@@ -253,7 +272,7 @@ void StepRunner::end(RunStatus status, int exitStatus)
             return;
     }
     if (run.status == RunStatus::NeedsPassword && m_isAttended && !m_queue.empty() && !m_rollout.state().isPaused)
-        handToTerminal(m_queue);
+        handToTerminal(m_rollout.state(), m_queue);
     m_queue.clear();
     if (isRecorded) {
         Q_EMIT stopped();

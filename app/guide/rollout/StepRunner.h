@@ -24,7 +24,7 @@ struct StepOffer
     QString step = {};
     std::vector<Command> commands = {};        ///< empty: nothing can be run now
     std::vector<ProcedureCommand> byHand = {}; ///< for hosts without `ssh`, and for this computer
-    Milliseconds limit{0};                     ///< for each command
+    Milliseconds limit{0};                     ///< for each command; 0: none
     bool isInteractive = false;                ///< opens an editor, so it needs a terminal
     bool isRest = false;                       ///< the step's earlier commands have succeeded
     bool isRepeat = false;                     ///< all of them have succeeded before

@@ -3,6 +3,7 @@
 #include "guide/run/GoAhead.h"
 
 #include "guide/rollout/RunProofs.h"
+#include "guide/rollout/Standing.h"
 #include "guide/soak/Aside.h"
 
 #include <QPointer>
@@ -24,6 +25,14 @@ constexpr int MostDisturbances = 5;
 RunStop stopWith(StopKind kind, const char *text, QJsonObject values = {})
 {
     return {kind, {guideText(text, std::move(values))}};
+}
+
+/// Whether the procedure may be what ends an outage.
+bool mayCure(const Rollout &rollout)
+{
+    const RolloutState &state = rollout.state();
+    return state.plan->isRollback() ||
+           (state.plan->kind().isRestore() && servingNodes(state, *rollout.cluster()).names.isEmpty());
 }
 
 } // namespace
@@ -178,9 +187,8 @@ std::optional<RunStop> GoAhead::findStop()
         return failed;
     if (std::optional<RunStop> held = stopByHold(m_rollout))
         return held;
-    // The way back may be the cure for an outage.
-    const bool isNewOutage =
-        m_rollout.outage() && m_rollout.outage()->since != m_acceptedOutage && !state.plan->isRollback();
+    const std::optional<Outage> &outage = m_rollout.outage();
+    const bool isNewOutage = outage && !outage->isOlder() && outage->since != m_acceptedOutage && !mayCure(m_rollout);
     if (std::optional<RunStop> danger = dangerOf(m_rollout, isNewOutage)) {
         // One bad answer stops no run. Before a step, the last one may also need a moment to settle.
         const Milliseconds interval = m_rollout.cluster()->file->interval;

@@ -2,54 +2,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/run/LoginCheck.h"
 
-#include "host/RemoteRun.h"
-
-#include <QUuid>
+#include "guide/rollout/HostLock.h"
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-LoginCheck::LoginCheck(Clock &clock, const std::vector<StepOffer::Command> &checks, Done done)
-    : m_done(std::move(done)), m_open(checks.size())
+namespace {
+
+std::vector<StepOffer::Command> withLocks(const RolloutState &state, std::vector<StepOffer::Command> checks)
 {
-    m_stop.kind = RunStop::Kind::Login;
-    m_stop.advice.headline.text =
-        QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "A login failed its test, before any step was run."));
-    for (const StepOffer::Command &check : checks) {
-        auto *run = new RemoteRun(clock, QUuid::createUuid().toString(QUuid::Id128), check.remote, this);
-        const auto output = std::make_shared<QByteArray>();
-        const auto end = [this, run, check, output](RunStatus status, int exitStatus) {
-            run->disconnect(this);
-            run->release();
-            take(check, status, exitStatus, QString::fromUtf8(*output).trimmed().section(u'\n', -1));
-        };
-        connect(run, &RemoteRun::output, this, [output](const QByteArray &bytes) { output->append(bytes); });
-        connect(run, &RemoteRun::finished, this, end);
-        connect(run, &RemoteRun::troubleChanged, this, [run, output, end] { // it would keep reconnecting
-            *output = run->trouble().toUtf8();
-            end(RunStatus::NotStarted, 0);
-        });
-        run->start(std::chrono::seconds(30));
-    }
+    for (StepOffer::Command &check : checks)
+        check.remote.shell = hostLock::checked(state, {check.host, check.remote.shell});
+    return checks;
 }
 
-void LoginCheck::take(const StepOffer::Command &check, RunStatus status, int exitStatus, const QString &output)
+GuideText reasonOf(const ParallelRun::Failure &failure)
 {
-    if (status != RunStatus::Exited || exitStatus != 0) {
-        const char *text =
-            status != RunStatus::Exited ? QT_TRANSLATE_NOOP("Wording", "Rollcall cannot run commands on {host}: {why}")
-            : asksForPassword(output)
-                ? QT_TRANSLATE_NOOP("Wording", "sudo on {host} needs a password. Allow {login} to use it without one "
-                                               "(NOPASSWD), or go step by step.")
-                : QT_TRANSLATE_NOOP("Wording", "sudo does not work on {host}: {why}");
-        m_stop.hosts << check.host;
-        m_stop.advice.details.push_back(
-            {.text = QString::fromUtf8(text),
-             .values = {{u"host"_s, check.host}, {u"login"_s, check.remote.login}, {u"why"_s, output}}});
-    }
-    if (--m_open == 0)
-        m_done(m_stop.hosts.isEmpty() ? std::nullopt : std::optional(m_stop));
+    const char *text =
+        !failure.hasRun ? QT_TRANSLATE_NOOP("Wording", "Rollcall cannot run commands on {host}: {why}")
+        : asksForPassword(failure.lastLine)
+            ? QT_TRANSLATE_NOOP("Wording", "sudo on {host} needs a password. Allow {login} to use it without one "
+                                           "(NOPASSWD), or go step by step.")
+            : QT_TRANSLATE_NOOP("Wording", "sudo does not work on {host}: {why}");
+    return guideText(
+        text,
+        {{u"host"_s, failure.command.host}, {u"login"_s, failure.command.remote.login}, {u"why"_s, failure.lastLine}});
 }
+
+std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures)
+{
+    RunStop stop{RunStop::Kind::Login,
+                 {guideText(QT_TRANSLATE_NOOP("Wording", "A login failed its test, before any step was run."))}};
+    for (const ParallelRun::Failure &failure : failures) {
+        const std::optional<GuideText> refusal = hostLock::refusalIn(failure.lastLine, failure.command.host);
+        if (refusal)
+            stop.advice.headline = guideText(QT_TRANSLATE_NOOP("Wording", "Another run has locked a host."));
+        stop.hosts << failure.command.host;
+        stop.advice.details.push_back(refusal.value_or(reasonOf(failure)));
+    }
+    return failures.empty() ? std::nullopt : std::optional(stop);
+}
+
+} // namespace
+
+LoginCheck::LoginCheck(Clock &clock, const RolloutState &state, const std::vector<StepOffer::Command> &checks,
+                       Done done)
+    : m_run(clock, withLocks(state, checks), std::chrono::seconds(30),
+            [done = std::move(done)](const std::vector<ParallelRun::Failure> &failures) { done(stopFor(failures)); })
+{}
 
 } // namespace rollcall

@@ -4,6 +4,7 @@
 
 #include "guide/gates/GateWording.h"
 #include "guide/procedure/Script.h"
+#include "guide/rollout/HostLock.h"
 
 #include <algorithm>
 
@@ -107,6 +108,10 @@ RunListing RunListing::of(const RunScope &scope, const Wording::Language &langua
             : QT_TRANSLATE_NOOP("Wording", "Rollcall runs these commands and no others, each step as soon as "
                                            "it is safe. It stops at anything unexpected, and never retries "
                                            "or rolls back by itself."));
+    if (std::ranges::any_of(scope.checks, [](const auto &check) { return hostLock::isNeededBy(check.remote.shell); }))
+        listing.lead +=
+            u' ' + lister.say(QT_TRANSLATE_NOOP(
+                       "Wording", "Until the end, it locks each host where it uses sudo against other runs."));
     if (!scope.onHold.empty())
         listing.lead +=
             u' ' +

@@ -3,10 +3,10 @@
 #include "guide/run/RunScope.h"
 
 #include "guide/gates/Unseen.h"
+#include "guide/rollout/HostLock.h"
 #include "guide/rollout/Statements.h"
 #include "guide/soak/Aside.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
 namespace rollcall {
@@ -19,17 +19,6 @@ namespace {
 bool isOnlyForPerson(const Gate &gate, const ProcedureStep &step)
 {
     return gate.kind == GateKind::Confirmed && !gate.isProvenByRun && !step.traits.has(PlanTrait::ExpectsSilence);
-}
-
-/// With sudo as the commands use it. One for another user is tried only if there is no other, as a step may create it.
-QString checkFor(const QString &shells)
-{
-    static const QRegularExpression AsRoot(uR"(\bsudo (?!-u ))"_s);
-    static const QRegularExpression AsOther(uR"(\bsudo -u [\w.-]+ )"_s);
-    if (shells.contains(AsRoot))
-        return u"sudo true"_s;
-    const QString other = AsOther.match(shells).captured();
-    return other.isEmpty() ? u"true"_s : QString(u"cd / && "_s + other + u"true"_s);
 }
 
 std::vector<StepOffer::Command> checksOf(const RunScope &scope)
@@ -51,7 +40,7 @@ std::vector<StepOffer::Command> checksOf(const RunScope &scope)
         }
     }
     for (StepOffer::Command &check : checks)
-        check.remote.shell = checkFor(check.remote.shell);
+        check.remote.shell = hostLock::isNeededBy(check.remote.shell) ? u"sudo true"_s : u"true"_s;
     return checks;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/run/RunStop.h"
 
+#include "cluster/RuleSettings.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/RolloutReport.h"
@@ -71,6 +72,41 @@ std::optional<RunStop> failedStart(const Rollout &rollout, bool isOverdue, const
     return RunStop{mayMigrate ? StopKind::Slow : StopKind::NoStart, advice, silent};
 }
 
+std::optional<RunStop> slowCommand(const Rollout &rollout, bool isOverdue, const QString &trouble)
+{
+    const ProcedureStep &step = *rollout.state().current();
+    const CommandRun &open = *rollout.state().openRun();
+    const ClusterState &cluster = *rollout.cluster();
+    const Milliseconds longest = cluster.file->rules->upgradeLimit;
+    // The host kills any other command by then.
+    const bool isLong =
+        Milliseconds(open.startedAt.msecsTo(cluster.utc)) > longest && wholeOfferOf(step, *cluster.file).limit == 0ms;
+    // Until then, a dump or a download takes as long as it takes.
+    if (!isLong && (!isOverdue || (step.worked.isEmpty() && step.drained.isEmpty() && trouble.isEmpty())))
+        return std::nullopt;
+    StepAdvice advice{isLong ? guideText(QT_TRANSLATE_NOOP("Wording", "The copy on {host} has taken more than {time}."),
+                                         {{u"host"_s, open.login}, {u"time"_s, durationValue(longest)}})
+                             : outcomeText(open)};
+    if (!trouble.isEmpty())
+        advice.details.push_back(guideText("{cause}", {{u"cause"_s, trouble}}));
+    return RunStop{StopKind::Slow, advice, {}, endOf(open.output)};
+}
+
+/// Waiting does not help if a node answers after the step has stopped it.
+std::optional<RunStop> undoneStop(const Rollout &rollout)
+{
+    for (const GateStatus &each : rollout.gates()) {
+        if (!each.isEntry && each.gate.kind == GateKind::Stopped && rollout.awaits(each) &&
+            each.result.evidence.values.contains(u"afterStop"))
+            return RunStop{StopKind::Stalled,
+                           {each.result.evidence,
+                            {guideText(QT_TRANSLATE_NOOP("Wording", "Something started it again, or install.service in "
+                                                                    "the cluster file names another service."))}},
+                           each.gate.nodes};
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 std::optional<RunStop> failureOfRuns(const Rollout &rollout, std::size_t accepted)
@@ -137,15 +173,10 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
         std::max<Milliseconds>(1min, step ? stallLimitOf(state, *rollout.cluster()->file) : 2min);
     if (!rollout.trouble().isEmpty())
         return RunStop{StopKind::Slow, {guideText("{cause}", {{u"cause"_s, rollout.trouble()}})}};
-    if (const CommandRun *open = state.openRun()) {
-        // A dump or a download takes as long as it takes.
-        if (quiet <= limit || (step->worked.isEmpty() && step->drained.isEmpty() && trouble.isEmpty()))
-            return std::nullopt;
-        StepAdvice advice{outcomeText(*open)};
-        if (!trouble.isEmpty())
-            advice.details.push_back(guideText("{cause}", {{u"cause"_s, trouble}}));
-        return RunStop{StopKind::Slow, advice, {}, endOf(open->output)};
-    }
+    if (state.openRun())
+        return slowCommand(rollout, quiet > limit, trouble);
+    if (std::optional<RunStop> undone = undoneStop(rollout))
+        return undone;
     if (auto failed = step && quiet >= 10s ? failedStart(rollout, quiet > limit, wording) : std::nullopt)
         return failed;
     if ((rollout.trial() && rollout.trial()->needsTime()) || !soak::holdOf(state).isEmpty())

@@ -74,6 +74,18 @@ TEST_F(Follow, AKilledUpgradeGoesOnWhereItWasToItsEnd)
         EXPECT_TRUE(all.contains(node + u".stop"_s)) << all.join(u' ').toStdString();
 }
 
+TEST_F(Follow, ALineWithoutEndIsAnsweredOnce)
+{
+    Program program(
+        {u"guide"_s, u"--demo"_s, u"restart"_s, u"node1"_s, u"--follow"_s, u"--confirm-manual"_s, u"--soak"_s, u"1s"_s},
+        environment());
+    ASSERT_TRUE(waitLong([&] { return program.out.contains("journal: ") || program.isFinished(); }));
+    program.process.write(QByteArray("y\n").repeated(100'000));
+    ASSERT_TRUE(waitLong([&] { return program.isFinished(); }));
+    EXPECT_EQ(program.status(), 0) << program.errors.toStdString();
+    EXPECT_EQ(program.out.count("Nothing is being asked."), 1);
+}
+
 TEST_F(Follow, TheCommandThatAnInterruptionPrintsIsAccepted)
 {
     Program first(arguments({u"restart"_s, u"node1"_s, u"--journal"_s, journal()}), environment());

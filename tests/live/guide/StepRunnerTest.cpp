@@ -5,6 +5,7 @@
 
 #include "cluster/RuleSettings.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/RolloutSession.h"
 #include "platform/SystemClock.h"
 #include "support/SshServer.h"
 #include "support/WaitFor.h"
@@ -22,7 +23,10 @@ protected:
     StepRunnerTest()
     {
         const QByteArray folder = sshd.path({}).toUtf8();
-        sshd.wrapper("echo $$ >" + folder + "/client\nset -- \"$@\" -c \"'HOME=" + folder + " exec sh'\"");
+        sshd.wrapper("echo $$ >" + folder + "/client\nset -- \"$@\" -c \"'HOME=" + folder + " PATH=" + folder +
+                     ":/usr/bin:/bin exec sh'\"");
+        sshd.write(u"sudo"_s, "#!/bin/sh\nshift\nexec \"$@\"\n");
+        QFile::setPermissions(sshd.path(u"sudo"_s), QFile::ReadOwner | QFile::ExeOwner);
         qputenv("PATH", QByteArray(folder + ':' + usualPath));
         for (Node &node : file.nodes)
             node.ssh = u"bastion"_s;
@@ -34,7 +38,7 @@ protected:
     void plan(const QStringList &commands, const Gate &gate = {.id = u"ok"_s, .kind = GateKind::Confirmed})
     {
         ProcedurePlan made = bench.plan(u"restart"_s);
-        made.steps = {{.id = u"first"_s, .exit = {gate}},
+        made.steps = {{.id = u"first"_s, .exit = {gate}, .traits = traits},
                       {.id = u"second"_s,
                        .commands = {{u"app1"_s, u"touch chained"_s}},
                        .exit = {{.id = u"end"_s, .kind = GateKind::Confirmed}}}};
@@ -78,8 +82,99 @@ protected:
     SystemClock clock;
     RolloutBench bench;
     ClusterFile file = bench.cluster.bench.file;
+    PlanTraits traits; ///< of the first step
     std::optional<StepRunner> runner;
 };
+
+/// Guides that each run one script as root on app1, and then wait for a yes.
+class LockedHostTest : public StepRunnerTest
+{
+protected:
+    std::unique_ptr<RolloutSession> guide(const QString &name)
+    {
+        ProcedurePlan made = bench.plan(u"restart"_s);
+        made.request.values.insert(u"stateFolder"_s, sshd.path(u"state"_s));
+        made.steps = {{.id = u"first"_s,
+                       .title = guideText("Change it"),
+                       .commands = {{u"app1"_s, u"sudo sh <<'ROLLCALL'\n{\n# it's a script\necho %1 >>ran\n"
+                                                "} </dev/null\nROLLCALL"_s.arg(name)}},
+                       .exit = {{.id = u"ok"_s}}}};
+        auto seen = std::make_shared<ClusterState>(*bench.cluster.last);
+        seen->file = std::make_shared<const ClusterFile>(file);
+        auto session = RolloutSession::open({.state = [seen] { return seen; },
+                                             .expect = [](const PlannedWork &) {},
+                                             .probeNow = [](TargetId) {},
+                                             .withoutSecrets = [](const QString &text) { return text; }},
+                                            clock,
+                                            {.plan = made,
+                                             .journal = bench.folder.filePath(name + u".journal"_s),
+                                             .workFolder = bench.folder.filePath(name)})
+                           .value();
+        session->observe();
+        return session;
+    }
+    static void runStep(RolloutSession &session)
+    {
+        ASSERT_TRUE(session.runner().run(session.runner().offer()));
+        ASSERT_TRUE(waitFor([&session] { return !session.rollout().state().openRun(); }));
+    }
+    static void awaitUnlocking(const RolloutSession &session)
+    {
+        ASSERT_TRUE(waitFor([&session] { return !session.isUnlocking(); }));
+    }
+    bool isLocked() const { return QFile::exists(sshd.path(u"state/lock"_s)); }
+};
+
+TEST_F(LockedHostTest, ASecondGuideWaitsUntilTheFirstIsComplete)
+{
+    const auto ann = guide(u"ann"_s);
+    runStep(*ann);
+    const auto bob = guide(u"bob"_s);
+    bob->run(bob->scope().value());
+    ASSERT_TRUE(waitFor([&bob] { return bob->goAhead()->stop() != nullptr; }));
+    const RunStop refusal = *bob->goAhead()->stop();
+    EXPECT_EQ(refusal.kind, RunStop::Kind::Login);
+    EXPECT_TRUE(refusal.advice.details.at(0).english().contains(u"is changing app1, and was at the step “Change it”"));
+    bob->endRun();
+    runStep(*bob);
+    const CommandRun refused = bob->rollout().state().runs.back();
+    EXPECT_EQ(refused.status, RunStatus::NotStarted);
+    EXPECT_TRUE(outcomeText(refused).english().endsWith(QString(u"sudo rm " + sshd.path(u"state/lock"_s))))
+        << qPrintable(refused.output);
+
+    ASSERT_TRUE(ann->rollout().confirm(u"ok"_s));
+    awaitUnlocking(*ann);
+    EXPECT_TRUE(ann->locksLeft().empty());
+    runStep(*bob);
+    EXPECT_EQ(sshd.read(u"ran"_s), "ann\nbob\n");
+}
+
+TEST_F(LockedHostTest, AnAbortReleasesTheStopOrSaysWhatIsLeft)
+{
+    const auto ann = guide(u"ann"_s);
+    runStep(*ann);
+    sshd.write(u"state/release"_s, "rm \"$0\"\n");
+    ASSERT_TRUE(isLocked() && ann->rollout().abort({}));
+    awaitUnlocking(*ann);
+    EXPECT_FALSE(isLocked() || QFile::exists(sshd.path(u"state/release"_s)));
+
+    const auto bob = guide(u"bob"_s);
+    runStep(*bob);
+    sshd.stop();
+    ASSERT_TRUE(bob->rollout().abort({}));
+    awaitUnlocking(*bob);
+    ASSERT_EQ(bob->locksLeft().size(), 1U);
+    EXPECT_TRUE(bob->locksLeft()[0].english().endsWith(QString(u"sudo rm " + sshd.path(u"state/lock"_s))));
+}
+
+TEST_F(StepRunnerTest, ACopyOutlastsTheTimeLimit)
+{
+    file.rules->upgradeLimit = 1s;
+    traits.add(PlanTrait::CopiesDatabase);
+    plan({u"sleep 3"_s});
+    consent();
+    EXPECT_TRUE(result().hasSucceeded());
+}
 
 TEST_F(StepRunnerTest, RunsExactlyTheCommandsUpToTheFirstFailure)
 {

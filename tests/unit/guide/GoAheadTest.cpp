@@ -3,7 +3,9 @@
 #include "guide/run/GoAhead.h"
 
 #include "RolloutBench.h"
+#include "cluster/RuleSettings.h"
 #include "guide/rollout/PastProcedures.h"
+#include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
@@ -35,11 +37,12 @@ protected:
     QString step() const { return state().current() ? state().current()->id : QString(); }
     std::optional<Stop> stop() const { return run->stop() ? std::optional(run->stop()->kind) : std::nullopt; }
 
-    void start(const QString &procedure = u"upgrade"_s)
+    void start(const QString &procedure = u"upgrade"_s) { start(bench.plan(procedure)); }
+    void start(const ProcedurePlan &plan)
     {
         for (int i = 0; i < 3; ++i)
             bench.cluster.sweep();
-        bench.start(bench.plan(procedure), 30s);
+        bench.start(plan, 30s);
         scope = RunScope::of(*state().plan, 0, *bench.cluster.last, false).value();
         run.emplace(*bench.rollout, bench.cluster.clock, scope,
                     GoAhead::Hands{.offer = [this] { return offer(); },
@@ -68,6 +71,7 @@ protected:
     std::optional<RunStop> refusal;
     QString failing; ///< its first command fails
     QString useless; ///< its commands succeed without an effect
+    QString endless; ///< its first command does not end
     QString printed; ///< by every command, in place of the usual
     QStringList ran;
 
@@ -89,6 +93,8 @@ private:
                             .command = command.index,
                             .login = command.remote.login};
             EXPECT_TRUE(bench.rollout->recordRun(each));
+            if (now.id == endless)
+                return {};
             each.status = RunStatus::Exited;
             each.exitStatus = now.id == failing ? 1 : 0;
             for (const Gate &gate : now.exit)
@@ -110,6 +116,19 @@ class GoAheadAlone : public GoAheadTest
 {
 protected:
     GoAheadAlone() : GoAheadTest(1) {}
+
+    /// A procedure of this kind that copies the database while the server is left alone.
+    void startCopy(const QString &procedure)
+    {
+        ProcedurePlan plan = bench.plan(u"restart"_s);
+        plan.procedure = plan.request.procedure = procedure;
+        plan.steps = {{.id = u"copy"_s,
+                       .commands = {{u"app1"_s, u"pg_dump"_s}},
+                       .exit = {{.id = u"copied"_s, .isProvenByRun = true}}}};
+        plan.steps[0].traits.add(PlanTrait::CopiesDatabase);
+        endless = u"copy"_s;
+        start(plan);
+    }
 };
 
 TEST_F(GoAheadTest, RunsEachStepOnceAndAsksOnlyBeforehand)
@@ -304,6 +323,119 @@ TEST_F(GoAheadAlone, AServerThatDoesNotStartIsCriticalAndCanBeTriedAgain)
     useless.clear();
     run->goOn();
     go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed);
+}
+
+TEST_F(GoAheadAlone, TheHostsWordEndsAStopWhileRequestsHang)
+{
+    start(u"restart"_s);
+    bench.cluster.nodes[0].isHanging = true;
+    for (int i = 0; i < 20 && bench.cluster.nodes[0].isRunning; ++i)
+        pass(1);
+    const QString stopping = step();
+    bench.show(bench.cluster.last);
+    EXPECT_EQ(step(), stopping) << "a server that runs on has had no time to answer";
+    bench.cluster.clock.advance(Rollout::StopGrace);
+    bench.show(bench.cluster.last);
+    EXPECT_EQ(step(), u"app1.start-again"_s);
+}
+
+TEST_F(GoAheadTest, AServerThatAnswersAfterItsStopIsStoppedAgainOnRequest)
+{
+    start(u"restart"_s);
+    useless = u"app1.stop"_s;
+    for (int i = 0; i < 20 && !ran.contains(useless); ++i)
+        pass(1);
+    pass(1);
+    ASSERT_EQ(stop(), Stop::Stalled);
+    EXPECT_EQ(run->stop()->advice.headline.english(), u"app1 has answered since its service was stopped."_s);
+    bench.cluster.nodes[0].isRunning = false;
+    bench.cluster.nodes[0].isHanging = true;
+    pass(2);
+    EXPECT_EQ(step(), useless) << "its silence proves nothing now";
+    useless.clear();
+    run->goOn();
+    go();
+    EXPECT_EQ(state().phase, RolloutPhase::Completed);
+    EXPECT_EQ(ran.count(u"app1.stop"_s), 2);
+}
+
+TEST_F(GoAheadAlone, AServiceThatRunsIsNotSaidToHaveFailedToStart)
+{
+    start(u"restart"_s);
+    useless = u"app1.start-again"_s;
+    go();
+    const auto advice = [this] { return stallOf(*bench.rollout, bench.cluster.clock.utc())->details.back().english(); };
+    EXPECT_TRUE(advice().startsWith(u"The service was not started"));
+    const QJsonObject host{{u"unit"_s, QJsonObject{{u"state"_s, u"running"_s}}}};
+    bench.cluster.bench.answer(1, u"inspection"_s, {InspectionFact{u"host"_s, host}});
+    pass(1);
+    EXPECT_TRUE(advice().startsWith(u"The host says that the service runs.")) << qPrintable(advice());
+}
+
+TEST_F(GoAheadAlone, UsersAreSaidToBeServedOnlyOnceTheDatabaseWasSeenAgain)
+{
+    startCopy(u"upgrade-database"_s);
+    pass(2);
+    EXPECT_EQ(usersNow(*bench.rollout).english(), u"Users are served by app1."_s);
+    CommandRun copy = state().runs.back();
+    copy.status = RunStatus::Rebooted;
+    ASSERT_TRUE(bench.rollout->recordRun(copy));
+    EXPECT_EQ(usersNow(*bench.rollout).english(), u"It is not known whether users are served."_s);
+}
+
+TEST_F(GoAheadAlone, ARollbackThatHasDoneNothingLeavesTheChangesInPlace)
+{
+    start(u"restart"_s);
+    go(u"app1.start-again"_s);
+    const ProcedurePlan back = planRollback(state(), *bench.cluster.last).value();
+    run.reset();
+    bench.path += u"-back"_s;
+    start(back);
+    bench.look();
+    EXPECT_EQ(changesSoFar(*bench.rollout).front().english(),
+              u"The changes that are to be rolled back are still in place."_s);
+}
+
+TEST_F(GoAheadAlone, AnOutageFromBeforeTheRunDoesNotStopIt)
+{
+    bench.cluster.nodes[0].isRunning = false;
+    startCopy(u"backup"_s);
+    pass(10);
+    EXPECT_TRUE(bench.rollout->outage());
+    EXPECT_EQ(stop(), std::nullopt);
+    bench.cluster.start(bench.cluster.nodes[0]);
+    pass(10);
+    bench.cluster.nodes[0].isRunning = false;
+    pass(10);
+    EXPECT_EQ(stop(), Stop::Unsafe) << "this one is new";
+}
+
+TEST_F(GoAheadAlone, ARestoreGoesOnWhenTheServerGoesDown)
+{
+    startCopy(u"restore"_s);
+    pass(3);
+    bench.cluster.nodes[0].isRunning = false;
+    pass(10);
+    EXPECT_TRUE(bench.rollout->outage());
+    EXPECT_EQ(stop(), std::nullopt);
+}
+
+TEST_F(GoAheadAlone, ALongCopyRaisesAnAlertAndGoesOn)
+{
+    startCopy(u"backup"_s);
+    const ClusterFile &file = *bench.cluster.last->file;
+    EXPECT_EQ(wholeOfferOf(*state().current(), file).limit, 0ms);
+    pass(20);
+    EXPECT_EQ(stop(), std::nullopt);
+    bench.cluster.clock.advance(file.rules->upgradeLimit);
+    pass(1);
+    ASSERT_EQ(stop(), Stop::Slow);
+    EXPECT_EQ(evidenceOf(*run->stop(), *bench.rollout)[u"why"].toString(), u"slow"_s);
+    CommandRun copy = state().runs.back();
+    copy.status = RunStatus::Exited;
+    ASSERT_TRUE(bench.rollout->recordRun(copy));
+    judgeRuns(*bench.rollout, bench.cluster.clock.utc());
     EXPECT_EQ(state().phase, RolloutPhase::Completed);
 }
 
