@@ -8,7 +8,7 @@ rollcall_room(cluster cluster DEPENDS rollcall_platform Qt6::Network)
 set(resources ${CMAKE_SOURCE_DIR}/resources)
 file(GLOB knowledge CONFIGURE_DEPENDS ${resources}/products/*.json ${resources}/proxies/*.json ${resources}/services/*.json
      ${resources}/causes/*.json ${resources}/checks/*.json ${resources}/parts/*.json ${resources}/proxies/logs/*.json
-     ${resources}/settings/*.json ${resources}/hosts/*.json)
+     ${resources}/settings/*.json ${resources}/hosts/*.json ${resources}/hosts/readers/*.py)
 qt_add_resources(rollcall_cluster knowledge PREFIX / BASE ${resources} FILES ${knowledge})
 qt_add_resources(rollcall_redaction fields PREFIX / BASE ${resources} FILES ${resources}/redaction/log-fields.json)
 rollcall_room(stacks stacks DEPENDS rollcall_base)

@@ -6,6 +6,7 @@
 #include "health/wording/Wording.h"
 
 #include <QRegularExpression>
+#include <algorithm>
 
 namespace rollcall {
 
@@ -25,6 +26,29 @@ QString bare(const QString &text)
     static const QRegularExpression escape(u"\\x1b\\[[0-9;?]{0,16}[A-Za-z]"_s);
     return typedText(QStringView(text).left(LongestText)).remove(escape);
 }
+
+/// Finds out whether a host's output has arrived as hostCommand() printed it.
+class PasteCheck
+{
+public:
+    /// `isMarked`: it begins with a marker, and so must end with one.
+    explicit PasteCheck(bool isMarked = false) : m_isMarked(isMarked) {}
+
+    void take(const QString &line)
+    {
+        constexpr auto Length = "== rollcall length "_L1;
+        if (line.startsWith("Site."_L1))
+            m_length += std::ranges::count_if(line, [](QChar c) { return c > u' ' && c <= u'~'; });
+        else if (line.startsWith(Length))
+            m_isDamaged = line.sliced(Length.size()).toLongLong() != m_length;
+    }
+    bool isComplete(bool hasEnd) const { return !m_isDamaged && (hasEnd || !m_isMarked); }
+
+private:
+    bool m_isMarked;
+    bool m_isDamaged = false;
+    qint64 m_length = 0; ///< of the lines about the installation, in visible ASCII characters
+};
 
 } // namespace
 
@@ -48,8 +72,17 @@ HostAnswers::Taken HostAnswers::add(const QString &node, const QString &text)
     const QString own = printedName(node);
     QString name = own;
     std::optional<HostReader> reader;
+    PasteCheck paste;
+    const auto end = [&](bool isMarked) {
+        if (!reader || paste.isComplete(isMarked))
+            return;
+        m_hosts[name].installation = {};
+        if (taken.incomplete.size() < MostOthers)
+            taken.incomplete.append(name);
+    };
     const auto begin = [&](bool isAnew) {
         reader.reset();
+        paste = PasteCheck(isAnew);
         if (!own.isEmpty() && name != own) {
             if (!taken.others.contains(name) && taken.others.size() < MostOthers)
                 taken.others.append(name);
@@ -68,10 +101,12 @@ HostAnswers::Taken HostAnswers::add(const QString &node, const QString &text)
         const QString line = each.left(LongestLine).trimmed().toString();
         if (const QRegularExpressionMatch match = marker.match(line); match.hasMatch()) {
             const bool isBegin = match.capturedView(1) == u"host";
+            end(!isBegin);
             name = isBegin ? match.captured(2) : own;
             begin(isBegin);
             continue;
         }
+        paste.take(line);
         HostFacts nobodys;
         const bool isKnown = reader ? reader->take(line) : HostReader(nobodys).take(line);
         if (!isKnown)
@@ -84,6 +119,7 @@ HostAnswers::Taken HostAnswers::add(const QString &node, const QString &text)
         if (!taken.hosts.contains(name))
             taken.hosts.append(name);
     }
+    end(false);
     // Text without any recognised line adds no host.
     std::erase_if(m_hosts, [](const auto &entry) { return entry.second == HostFacts{}; });
     return taken;

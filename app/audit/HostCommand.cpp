@@ -31,12 +31,18 @@ QString hostCommand(const TargetState &node)
 {
     const QString name = shellWord(node.settings.name);
     QStringList lines{hostPreamble(), u"echo \"== rollcall host\" "_s + name};
+    QStringList installation;
     for (const HostCommand &command : hostCommands(machineOf(node, {}))) {
         if (command.isForAudit)
-            lines.append(command.shell);
+            (command.name.startsWith(InstallationPrefix) ? installation : lines).append(command.shell);
     }
+    // A path that was cut or wrapped in copying is still a path, so the reader compares the length.
+    if (!installation.isEmpty())
+        lines.append(u"site=$("_s + installation.join(u"; "_s) +
+                     uR"-(); echo "$site"; echo "== rollcall length $(echo "$site" | grep "^Site[.]" | )-"
+                     uR"-(tr -cd "[:graph:]" | wc -c)")-"_s);
     lines.append(u"echo \"== rollcall end\" "_s + name);
-    // In single quotes it works from any login shell.
+    // In single quotes it works from any POSIX login shell.
     return u"bash -c '"_s + lines.join(u"; "_s).replace(u'\'', u"'\\''"_s) + u'\'';
 }
 

@@ -38,10 +38,13 @@ HostFetch::HostFetch(HostAccess &access, const ClusterState &state, HostAnswers 
                 });
         connect(host.collection.get(), &HostCollection::ended, this,
                 [&host](const HostCommand &, const HostOutcome &outcome) {
+                    if (outcome.status == HostOutcome::Status::Partial && !outcome.exitStatus) // it was cut off
+                        host.output.truncate(host.output.lastIndexOf('\n') + 1);
                     if (!host.output.isEmpty() && !host.output.endsWith('\n'))
                         host.output += '\n';
                     if (outcome.status == HostOutcome::Status::Refused)
-                        host.refused.append(outcome.byHand);
+                        host.refused.append(outcome.byHand.isEmpty() ? u"the script of rollcall audit --host-script"_s
+                                                                     : outcome.byHand);
                     if (host.reason.isEmpty())
                         host.reason = outcome.reason;
                 });
@@ -61,6 +64,8 @@ void HostFetch::take(Host &host)
 {
     const HostMachine &machine = host.collection->machine();
     const QString node = plainText(machine.node, 64);
+    if (!host.refused.isEmpty() && !machine.isProxy)
+        host.output += "Site.sudo=refused\n";
     if (host.hasAnswered)
         m_answers.add(machine.node, QString::fromUtf8(host.output));
     else if (!machine.isBorrowed || !machine.container.isEmpty()) // otherwise nobody said that the proxy is there

@@ -9,6 +9,9 @@
 
 namespace rollcall {
 
+/// Whether the cluster file's keys lead to this container.
+bool isDescribed(const Installation::Container &container, const Installation &seen, const InstallSettings &install);
+
 /// The running server of the unit that the cluster file names; null if none was seen.
 const Installation::Server *serverOf(const Installation &seen, const InstallSettings &install);
 

@@ -212,7 +212,8 @@ InstallSettings installOf(const ClusterFile &file, const QString &product, const
                 install.path = profileOf(product).containerPath;
         }
         for (const auto key : {&InstallSettings::path, &InstallSettings::service, &InstallSettings::user,
-                               &InstallSettings::group, &InstallSettings::arch, &InstallSettings::config}) {
+                               &InstallSettings::group, &InstallSettings::arch, &InstallSettings::config,
+                               &InstallSettings::composeProject, &InstallSettings::composeEnvFile}) {
             if (!((*written).*key).isEmpty())
                 install.*key = (*written).*key;
         }
@@ -276,6 +277,8 @@ TargetSettings ClusterFile::settings(TargetId id) const
             folding.install.kind = InstallSettings::Kind::Docker;
             folding.install.service = server.service;
             folding.install.composeFiles = node.install.composeFiles;
+            folding.install.composeProject = node.install.composeProject;
+            folding.install.composeEnvFile = node.install.composeEnvFile;
             folding.url.setHost(server.host.isEmpty() ? node.url.host() : server.host);
             folding.ssh = server.ssh.isEmpty() ? node.ssh : server.ssh;
         }

@@ -113,6 +113,10 @@ QString withCompose(QString command, const InstallSettings &install)
         command.replace("{service}"_L1, "$({compose} ps -aq {service} | xargs -I@ docker ps -aq -f id=@ "
                                         "-f label=com.docker.compose.oneoff=False)"_L1);
     QStringList words{u"docker"_s, u"compose"_s};
+    if (!install.composeProject.isEmpty())
+        words << u"-p"_s << shellWord(install.composeProject);
+    if (!install.composeEnvFile.isEmpty())
+        words << u"--env-file"_s << shellWord(install.composeEnvFile);
     for (const QString &path : install.composeFiles)
         words << u"-f"_s << shellWord(path);
     return command.replace("{compose}"_L1, words.join(u' '));

@@ -3,15 +3,12 @@
 #include "commands/AuditCommand.h"
 
 #include "base/TypedText.h"
-#include "commands/HostOutput.h"
 #include "health/wording/Wording.h"
 #include "platform/SavedFile.h"
-#include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <QSocketNotifier>
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -19,12 +16,6 @@
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr auto StandardInput = "-"_L1;
-
-} // namespace
 
 OptionRows AuditCommand::options()
 {
@@ -63,29 +54,15 @@ Result<void> AuditCommand::start()
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();
-    if (Result<void> read = readFiles(); !read.ok())
+    if (Result<void> read = readNginx(); !read.ok())
         return read;
     connect(&m_engine->watch(), &Watch::finished, this, &AuditCommand::fetchFromHosts);
-    if (!m_notifier)
-        ask();
-    return {};
+    m_outputs = std::make_unique<HostOutputs>(m_engine->watch().file(), m_answers, m_terminal.errors);
+    return m_outputs->read(m_wish.hostOutputs, [this] { ask(); });
 }
 
-/// Reads the given files; standard input is read asynchronously.
-Result<void> AuditCommand::readFiles()
+Result<void> AuditCommand::readNginx()
 {
-    for (const QString &given : std::as_const(m_wish.hostOutputs)) {
-        const HostOutput output = HostOutput::named(given, m_engine->watch().file());
-        if (output.path == StandardInput) {
-            if (m_notifier)
-                return Error{u"usage"_s, u"standard input can be read only once"_s};
-            m_inputNode = output.node;
-            m_notifier = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
-            connect(m_notifier, &QSocketNotifier::activated, this, &AuditCommand::readInput);
-        } else if (Result<void> read = output.read(m_engine->watch().file(), m_answers, m_terminal.errors); !read) {
-            return read;
-        }
-    }
     if (!m_wish.nginx.isEmpty()) {
         const Result<QByteArray> content = readPasted(m_wish.nginx);
         if (!content.ok())
@@ -105,20 +82,6 @@ Result<void> AuditCommand::readFiles()
                          Wording::plain(m_wish.nginx, 400), taken.proxyFault));
     }
     return {};
-}
-
-void AuditCommand::readInput()
-{
-    const std::optional<QByteArray> bytes = streams::readSome(streams::In, 4096);
-    if (!bytes)
-        return;
-    m_input.append(*bytes);
-    if (!bytes->isEmpty() && m_input.size() < LargestPaste)
-        return;
-    m_notifier->setEnabled(false);
-    HostOutput{m_inputNode, u"standard input"_s}.take(m_input, m_engine->watch().file(), m_answers, m_terminal.errors);
-    m_input.clear();
-    ask();
 }
 
 void AuditCommand::ask()

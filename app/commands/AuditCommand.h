@@ -6,10 +6,9 @@
 #include "audit/HostFetch.h"
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
+#include "commands/HostOutput.h"
 #include "commands/TrustQuestion.h"
 #include "platform/SystemClock.h"
-
-class QSocketNotifier;
 
 namespace rollcall {
 
@@ -37,8 +36,7 @@ public:
     void interrupt() override;
 
 private:
-    Result<void> readFiles();
-    void readInput();
+    Result<void> readNginx();
     void ask();
     void begin();
     void fetchFromHosts();
@@ -52,9 +50,7 @@ private:
     HostAnswers m_answers;
     SystemClock m_clock;
     std::unique_ptr<HostFetch> m_fetch;
-    QSocketNotifier *m_notifier = nullptr; ///< for standard input; null if it is not read
-    QString m_inputNode;                   ///< node given for standard input; may be empty
-    QByteArray m_input;
+    std::unique_ptr<HostOutputs> m_outputs;
     bool m_isFinished = false;
 };
 

@@ -4,7 +4,6 @@
 
 #include "base/ShellQuoting.h"
 #include "cluster/ExtraSettings.h"
-#include "commands/HostOutput.h"
 #include "commands/PrintedPlan.h"
 #include "guide/plan/PlanTrial.h"
 #include "guide/procedure/Rehearsal.h"
@@ -19,6 +18,7 @@
 
 #include <QFileInfo>
 #include <QJsonDocument>
+#include <QTimer>
 
 namespace rollcall {
 
@@ -63,7 +63,8 @@ OptionRows GuideCommand::options()
         {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
         {"trial"_L1, "FILE"_L1, "plan an upgrade with this result of rollcall trial"_L1},
-        {"host-output"_L1, "FILE"_L1, "plan with what the script of audit --host-script printed (repeatable)"_L1},
+        {"host-output"_L1, "FILE"_L1,
+         "plan with what the script of audit --host-script printed (repeatable; - is standard input)"_L1},
         {"details"_L1, {}, "add all commands, notes and sources to the plan; with --run, all output"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
         {"run"_L1, {}, "show all commands, ask once for the cluster's name, then run them over ssh"_L1},
@@ -180,21 +181,27 @@ Result<void> GuideCommand::startRound()
         return data.error();
     if (data && !data.value().complaint.isEmpty())
         complain(m_terminal.errors, data.value().complaint);
-    const ClusterFile &file = m_watch->watch().file();
-    for (const QString &given : std::as_const(m_wish.hostOutputs)) {
-        if (Result<void> read = HostOutput::named(given, file).read(file, m_answers, m_terminal.errors); !read)
-            return read;
-    }
     connect(&m_watch->watch(), &Watch::finished, this, &GuideCommand::fetchFromHosts);
+    m_outputs = std::make_unique<HostOutputs>(m_watch->watch().file(), m_answers, m_terminal.errors);
+    return m_outputs->read(m_wish.hostOutputs, [this] { ask(); });
+}
+
+std::vector<Agreement> GuideCommand::awaitedForHosts() const
+{
+    return awaitedHostAgreements(m_watch->watch().file(), m_watch->agreements(),
+                                 m_wish.kind().isUpgrade() || m_wish.kind().copiesData());
+}
+
+void GuideCommand::ask()
+{
+    if (m_outputs->isIncomplete()) // deferred, because the event loop may not run yet
+        return QTimer::singleShot(0, this, [this] { end(ExitUnknown); });
     std::vector<Agreement> awaited = m_watch->awaited();
-    std::ranges::move(
-        awaitedHostAgreements(file, m_watch->agreements(), m_wish.kind().isUpgrade() || m_wish.kind().copiesData()),
-        std::back_inserter(awaited));
+    std::ranges::move(awaitedForHosts(), std::back_inserter(awaited));
     m_question =
         TrustQuestion::ask(awaited, m_watch->agreements(), m_invocation, m_terminal, [this](bool) { begin(); });
     if (!m_question)
         begin();
-    return {};
 }
 
 void GuideCommand::begin()
@@ -279,6 +286,9 @@ void GuideCommand::finish()
     if (!m_invocation.isQuiet) {
         for (const QString &problem : m_watch->problems() + m_fetch->problems())
             complain(m_terminal.errors, problem);
+        if (!m_question && m_fetch->problems().isEmpty() && !awaitedForHosts().empty())
+            complain(m_terminal.errors,
+                     u"some commands that read the hosts still need your consent; see rollcall trust"_s);
     }
     const ClusterStatePtr state = m_watch->watch().state();
     Result<GuideRequest> request = m_wish.requestFor(*state->file);

@@ -9,6 +9,7 @@
 #include "commands/CommandWatch.h"
 #include "commands/GuideFollow.h"
 #include "commands/GuideWish.h"
+#include "commands/HostOutput.h"
 #include "commands/TrustQuestion.h"
 #include "guide/plan/Blockers.h"
 #include "platform/SystemClock.h"
@@ -39,6 +40,8 @@ private:
     void injectFaults();
     bool isRehearsed() const;
     Result<void> startRound();
+    std::vector<Agreement> awaitedForHosts() const;
+    void ask();
     void begin();
     void fetchFromHosts();
     void finish();
@@ -69,6 +72,7 @@ private:
     int m_status = 0;                        ///< of that exit
     std::optional<TrialResult> m_trial;
     HostAnswers m_answers;
+    std::unique_ptr<HostOutputs> m_outputs;
     std::unique_ptr<HostFetch> m_fetch;
     bool m_isRestarting = false; ///< the rehearsal: it is to begin anew
     bool m_isRoundOver = false;

@@ -11,18 +11,28 @@ inline constexpr qint64 LargestPaste = qint64{4} * 1024 * 1024;
 /// A file with what a person copied from a host. The error names it.
 Result<QByteArray> readPasted(const QString &path);
 
-/// What `--host-output` names.
-struct HostOutput
+/// Reads what `--host-output` names, and complains of what cannot be used.
+class HostOutputs final : public QObject
 {
-    QString node; ///< empty: the text says whose it is
-    QString path;
+public:
+    /// All are borrowed.
+    HostOutputs(const ClusterFile &file, HostAnswers &answers, Output &errors);
 
-    /// `given` is `PATH` or `NODE=PATH`.
-    static HostOutput named(const QString &given, const ClusterFile &file);
-    /// Adds the file to `answers`, and complains of what cannot be used.
-    Result<void> read(const ClusterFile &file, HostAnswers &answers, Output &errors) const;
-    /// The same for text that was read already.
-    void take(const QByteArray &text, const ClusterFile &file, HostAnswers &answers, Output &errors) const;
+    /// Each of `given` is `PATH` or `NODE=PATH`. Unless it fails, it calls `done`: at once, or when standard input
+    /// has ended if a path is `-`.
+    Result<void> read(const QStringList &given, std::function<void()> done);
+    /// Whether some output was cut short or wrapped.
+    bool isIncomplete() const { return m_isIncomplete; }
+
+private:
+    void awaitInput(const QString &node, std::function<void()> done);
+    void take(const QByteArray &text, const QString &node, const QString &source);
+
+    const ClusterFile &m_file;
+    HostAnswers &m_answers;
+    Output &m_errors;
+    QByteArray m_input;
+    bool m_isIncomplete = false;
 };
 
 } // namespace rollcall

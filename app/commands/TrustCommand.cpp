@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/TrustCommand.h"
 
+#include "base/ScriptLines.h"
 #include "cluster/ExtraSettings.h"
 #include "commands/CommandWatch.h"
 #include "health/wording/Wording.h"
@@ -48,9 +49,12 @@ QJsonArray runs(const std::vector<AgreementGroup> &groups)
     QJsonArray rows;
     for (const AgreementGroup &group : groups) {
         for (const Agreement &thing : group.things) {
-            if (thing.kind == Agreement::Kind::Commands)
-                rows.append(QJsonObject{{u"commands"_s, QJsonArray::fromStringList(thing.name.split(u'\n'))},
-                                        {u"on"_s, destinations(group)}});
+            if (thing.kind != Agreement::Kind::Commands)
+                continue;
+            QJsonArray commands;
+            for (const QString &line : thing.name.split(u'\n'))
+                commands.append(asReadableLines(line));
+            rows.append(QJsonObject{{u"commands"_s, commands}, {u"on"_s, destinations(group)}});
         }
     }
     return rows;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/TrustQuestion.h"
 
+#include "base/ScriptLines.h"
 #include "platform/Streams.h"
 #include "trust/AgreementWording.h"
 
@@ -60,7 +61,7 @@ QString commandsText(const std::vector<AgreementGroup> &groups)
         for (const Agreement &thing : group.things)
             lines += thing.name.split(u'\n');
         lines.removeDuplicates();
-        for (const QString &line : std::as_const(lines))
+        for (const QString &line : asReadableLines(lines.join(u'\n')).split(u'\n'))
             text += u"    "_s + Wording::plain(line, LongestCommand) + u'\n';
     }
     return text.isEmpty()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "host/HostCommand.h"
 
+#include "base/ScriptLines.h"
 #include "base/ShellQuoting.h"
 #include "base/Url.h"
 #include "cluster/BuiltInData.h"
@@ -9,6 +10,7 @@
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
+#include "host/HostScript.h"
 #include "net/Ssh.h"
 
 #include <QJsonArray>
@@ -134,6 +136,8 @@ void addProcess(CommandList &list, const HostMachine &machine)
         return;
     const QMap<QString, QString> &reading = Operations::ofService(machine.install).reading;
     list.add(u"details"_s, u"how the server ended, and its memory limit"_s, reading.value(u"details"_s));
+    if (reading.contains(u"projects"_s))
+        list.add(u"projects"_s, u"the Compose projects that have containers"_s, reading.value(u"projects"_s));
     list.add(u"files"_s, u"its open files and their limit"_s,
              uR"(p=%1; f=$({sudo}ls "$p/fd") && echo "$f" | wc -l && grep "open files" "$p/limits")"_s.arg(
                  reading.value(u"process"_s)));
@@ -196,6 +200,13 @@ void addInstallation(CommandList &list, const HostMachine &machine, const Operat
         HostCommand &command = list.add(InstallationPrefix + row[u"name"].toString(), row[u"purpose"].toString(),
                                         service.expanded(row[u"run"].toString()));
         command.isForAudit = command.isOptional = command.isAddition = true;
+        if (!row[u"script"].isString())
+            continue;
+        // On standard input, the script stays out of sudo's log.
+        const QString input = u"printf %s "_s + quotedScript(row[u"script"].toString()) + u" | "_s;
+        command.shell.prepend(input);
+        command.asRoot.prepend(input);
+        command.shown.prepend(asAgreedLine(input));
     }
 }
 

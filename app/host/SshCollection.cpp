@@ -202,7 +202,8 @@ void SshCollection::commandEnded()
     } else if (m_isAsRoot && isSudoRefusal(said)) {
         outcome.status = Status::Refused;
         outcome.reason = u"it needs root ("_s + said + u')';
-        outcome.byHand = QString(command.asRoot).replace("sudo -n "_L1, "sudo "_L1);
+        if (!command.asRoot.contains(u'\n')) // a script is too long for a message
+            outcome.byHand = QString(command.asRoot).replace("sudo -n "_L1, "sudo "_L1);
     } else {
         outcome.reason = said.isEmpty() ? u"it printed nothing"_s : said;
     }

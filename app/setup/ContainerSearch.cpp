@@ -14,11 +14,15 @@ ContainerSite ContainerSite::of(const Installation &seen, const InstallSettings 
     const QJsonObject running = runningInstall(seen, install);
     if (running[u"kind"] != "docker"_L1)
         return {};
-    ContainerSite site{running[u"service"].toString(), running[u"composeFiles"].toVariant().toStringList()};
+    ContainerSite site{running[u"service"].toString(), running[u"composeFiles"].toVariant().toStringList(),
+                       running[u"composeProject"].toString(), running[u"composeEnvFile"].toString()};
     if (site.composeFiles.isEmpty())
         return site;
+    const QString project =
+        site.composeProject.isEmpty() ? site.composeFiles.first().section(u'/', -2, -2) : site.composeProject;
     for (const Installation::Container &each : seen.containers.value_or(std::vector<Installation::Container>())) {
-        if (each.composeFiles.value(0) != site.composeFiles.first())
+        if (each.composeFiles.value(0) != site.composeFiles.first() ||
+            (!each.project.isEmpty() && each.project != project))
             continue;
         if (each.service == "postgres"_L1)
             site.databaseService = each.service;
@@ -45,7 +49,7 @@ ContainerSearch::ContainerSearch(const SetupMeans &means, const ClusterFile &fil
     m_agreed.agreeForThisRun(agreed);
     const HostMachine machine = machineOf(file.settings(TargetId{0}), file.jumpHost);
     m_collection = m_hosts.collect(machine, {InstallationPrefix + u"servers"_s, InstallationPrefix + u"containers"_s,
-                                             InstallationPrefix + u"database"_s});
+                                             InstallationPrefix + u"project"_s, InstallationPrefix + u"places"_s});
     connect(m_collection.get(), &HostCollection::output, this,
             [this](const HostCommand &, const QByteArray &chunk) { m_output += chunk; });
     connect(m_collection.get(), &HostCollection::ended, this, [this] { m_output += '\n'; });

@@ -14,6 +14,8 @@ struct ContainerSite
 {
     QString service; ///< of Compose, or else the container's name
     QStringList composeFiles = {};
+    QString composeProject = {};
+    QString composeEnvFile = {};
     QString databaseService = {};
     QString databaseName = {};
     bool isDatabaseElsewhere = false; ///< the server was seen to use a database that is no service of its project

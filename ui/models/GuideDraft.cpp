@@ -446,6 +446,8 @@ QString GuideDraft::addOutput(const QString &host, const QString &text)
     revise();
     if (!taken.proxyFault.isEmpty())
         return tr("The configuration of nginx cannot be read: %1").arg(taken.proxyFault);
+    if (!taken.incomplete.isEmpty())
+        return tr("This output is incomplete: it was cut short, or its lines were wrapped. Paste it again.");
     if (!taken.hasProxy && taken.lines == 0)
         return tr("This is not the output of the command.");
     return tr("The checks now use this output.");

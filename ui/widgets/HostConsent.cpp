@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/HostConsent.h"
 
+#include "base/ScriptLines.h"
 #include "setup/HostPurposes.h"
 #include "trust/AgreementWording.h"
 #include "ui/models/Words.h"
@@ -30,7 +31,7 @@ void addByPurpose(Prompts::Confirmation &question, const OpenClusters &clusters,
         QStringList lines;
         for (const QString &command : purpose.commands) {
             if (commands.removeAll(command) > 0)
-                lines << u"$ "_s + words::visible(command);
+                lines << u"$ "_s + words::visible(asReadableLines(command));
         }
         if (!lines.isEmpty())
             question.sections.push_back({purpose.title, lines});

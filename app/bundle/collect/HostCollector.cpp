@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HostCollector.h"
 
+#include "base/ScriptLines.h"
 #include "bundle/settings/SettingsFile.h"
 #include "logs/LogWindow.h"
 #include <QJsonDocument>
@@ -119,7 +120,9 @@ BundleFile HostCollector::describe(const Machine &machine, const HostCommand &co
     BundleFile file;
     file.node = machine.item.node;
     file.path = u"nodes/"_s % file.node % u'/' % command.file;
-    file.source = u"ssh "_s % file.node % u": "_s % command.shown;
+    const QStringList lines = asReadableLines(command.shown).split(u'\n');
+    file.source = u"ssh "_s % file.node % u": "_s %
+                  (lines.size() == 1 ? lines.front() : QString(lines.front() % u"..."_s % lines.back()));
     file.collectedAt = m_clock.utc();
     return file;
 }

@@ -30,6 +30,8 @@ QStringList Leads::commandsFor(const TargetState &node) const
         const ProductProfile &profile = profileOf(node.settings.product);
         if (!isContainer)
             names << u"journal"_s;
+        if (!node.settings.install.composeFiles.isEmpty())
+            names << u"projects"_s;
         if (!isContainer && !profile.host.status.isEmpty())
             names << u"services"_s << u"data-disks"_s;
         if (Operations::ofService(node.settings.install).reading.contains(u"age."_s + profile.family))

@@ -21,6 +21,9 @@ const char *sentenceOfMismatch(const QString &what)
         return QT_TRANSLATE_NOOP("Wording", "{node} has no unit named {service}.");
     if (what == "container"_L1)
         return QT_TRANSLATE_NOOP("Wording", "No container on {node} is the {service} that the cluster file describes.");
+    if (what == "env-files"_L1)
+        return QT_TRANSLATE_NOOP("Wording", "{service} on {node} was made with several env files, and these steps can "
+                                            "pass on only one. Merge them, and create the container again.");
     if (what == "folder"_L1)
         return QT_TRANSLATE_NOOP("Wording", "{node} has no program in {path}.");
     return QT_TRANSLATE_NOOP("Wording", "The installation on {node} is not the one that the cluster file describes.");

@@ -7,7 +7,6 @@
 #include "cluster/Roles.h"
 #include "health/state/Databases.h"
 
-#include <QDir>
 #include <QJsonDocument>
 #include <QVersionNumber>
 #include <algorithm>
@@ -27,19 +26,6 @@ bool isDirect(const Installation &seen)
     return seen.databasePort == 0 || seen.databasePort == UsualPort;
 }
 
-bool isNamed(const Installation::Container &container, const InstallSettings &install)
-{
-    if (install.composeFiles.isEmpty())
-        return container.name == install.service;
-    // With only some of its files, Compose would make the container anew without their ports and volumes.
-    const auto isListed = [&install](const QString &file) {
-        return std::ranges::count(install.composeFiles, QDir::cleanPath(file), &QDir::cleanPath) > 0;
-    };
-    return container.service == install.service &&
-           std::ranges::all_of(container.composeFiles,
-                               [&](const QString &file) { return !file.startsWith(u'/') || isListed(file); });
-}
-
 /// The key `install` that describes what runs on the host. Empty unless that is certain.
 QString correctionOf(const Installation &seen, const InstallSettings &install)
 {
@@ -55,6 +41,7 @@ struct Reliance
     bool hasService = false;
     bool hasFolder = false;
     bool hasRelease = false;
+    bool hasSudo = false;
 };
 
 Reliance needsOf(const ProcedurePlan &steps, const TargetSettings &node)
@@ -67,6 +54,7 @@ Reliance needsOf(const ProcedurePlan &steps, const TargetSettings &node)
                 continue;
             needs.hasService |= (command.run.contains("systemctl "_L1) || command.run.contains("docker "_L1)) &&
                                 command.run.contains(shellWord(node.install.service));
+            needs.hasSudo |= command.run.contains("sudo "_L1);
             needs.hasFolder |=
                 command.run.contains(shellWord(node.install.path)) && node.install.kind != InstallKind::Docker;
             needs.hasRelease |= step.traits.has(PlanTrait::Downloads) && !steps.kind().copiesData();
@@ -75,15 +63,19 @@ Reliance needsOf(const ProcedurePlan &steps, const TargetSettings &node)
     return needs;
 }
 
-/// `unit`, `container`, `folder` or `other`: what is not as the cluster file says. Empty if nothing.
+/// `unit`, `container`, `env-files`, `folder` or `other`: what is not as the cluster file says. Empty if nothing.
 QString mismatchOf(const HostFacts &host, const InstallSettings &install, const InstallSettings &written,
                    Reliance needs)
 {
     const Installation &seen = host.installation;
     if (install.kind == InstallKind::Docker) {
-        const auto isIt = [&install](const Installation::Container &each) { return isNamed(each, install); };
-        return needs.hasService && seen.containers && std::ranges::none_of(*seen.containers, isIt) ? u"container"_s
-                                                                                                   : QString();
+        const auto isIt = [&](const Installation::Container &each) { return isDescribed(each, seen, install); };
+        if (!needs.hasService || !seen.containers || std::ranges::any_of(*seen.containers, isIt))
+            return {};
+        const auto hasSeveral = [&install](const Installation::Container &each) {
+            return each.service == install.service && each.envFiles.size() > 1;
+        };
+        return std::ranges::any_of(*seen.containers, hasSeveral) ? u"env-files"_s : u"container"_s;
     }
     if (needs.hasService && host.loadState == "not-found"_L1 && host.activeState != "active"_L1)
         return u"unit"_s;
@@ -201,7 +193,7 @@ void Site::follow(ProcedureRequest &stage) const
             set(host.node->name, u"group"_s, install.group.isEmpty() ? server->group : QString());
         }
         if (!install.composeFiles.isEmpty())
-            set(host.node->name, u"configFolder"_s, seen.mounted(install.service, install.path + u"/config"_s));
+            set(host.node->name, u"configFolder"_s, seen.configFolder);
         if (file.database.name.isEmpty())
             set({}, u"dbName"_s, seen.databaseName);
         stage.isConfigInDatabase |= seen.isConfigInDatabase && install.config.isEmpty();
@@ -244,6 +236,10 @@ void Site::judge(Plan &plan, const ProcedurePlan &steps) const
         const Installation &seen = host.seen();
         const Reliance needs = needsOf(steps, node);
         refuseUnstartable(plan, steps, node, *host.facts);
+        if (needs.hasSudo && (seen.isDockerRootless || seen.isSudoRefused))
+            addReason(plan, {PlanReason::Kind::NoRoot,
+                             seen.isDockerRootless ? PlanReason::Weight::Refusal : PlanReason::Weight::Warning,
+                             {{u"node"_s, node.name}}});
         if (const QString what = mismatchOf(*host.facts, node.install, host.written, needs); !what.isEmpty())
             addReason(plan, {PlanReason::Kind::OtherInstallation,
                              PlanReason::Weight::Refusal,
@@ -286,7 +282,7 @@ std::vector<SiteFact> Site::facts(const ClusterFacts &known) const
         if (seen.hasProgram == true && seen.isPackage)
             add(node, "kind", *seen.isPackage ? u"package"_s : u"tarball"_s);
         for (const Installation::Container &each : seen.containers.value_or(std::vector<Installation::Container>())) {
-            if (install.kind != InstallKind::Docker || !isNamed(each, install))
+            if (install.kind != InstallKind::Docker || !isDescribed(each, seen, install))
                 continue;
             add(node, "kind", each.service.isEmpty() ? u"docker"_s : u"compose"_s);
             add(node, "container", each.name);
@@ -296,6 +292,8 @@ std::vector<SiteFact> Site::facts(const ClusterFacts &known) const
             add(node, "user", server->user);
         }
         add(node, "folder", seen.folder);
+        add(node, "configFile", seen.configFile);
+        add(node, "dataFolder", seen.dataFolder);
         add(node, "programMiB", number(seen.programMiB));
         const HostDisk *disk = host.facts->diskOf(install.path);
         add(node, "freeMiB", number(disk ? disk->freeMiB : std::nullopt));

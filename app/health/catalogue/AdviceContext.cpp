@@ -366,7 +366,12 @@ QString AdviceContext::rendered(const StepCommand &command, bool isFromAfar) con
             return name == u"at" ? u""_s : u" -p {dbPort}"_s;
         return m_node.isDatabase ? u" -h {host} -p %1 -U ADMIN"_s.arg(portOf(m_node)) : u" -h HOST -U ADMIN"_s;
     };
-    QString text = Operations::ofService(m_node.install).expanded(filled(QString::fromUtf8(command.text), shorthand));
+    const Operations &service = Operations::ofService(m_node.install);
+    QString text = filled(QString::fromUtf8(command.text), shorthand);
+    // In a project of another name, Compose's own start would create a second container on the same data.
+    if (service.changing.contains(u"resume"_s))
+        text.replace("{service.start}"_L1, "{service.resume}"_L1);
+    text = service.expanded(text);
     if (command.does == Does::ReadPodLog && profileOf(m_node.product).logsDataSource)
         text += " >pod.log && rollcall logs pod.log"_L1;
     return filledCommand(withKubectl(withDockerAsRoot(withCompose(text, m_node.install)), *m_phrases.file()),

@@ -42,6 +42,22 @@ QByteArray onlyCertificates(const QByteArray &content)
     return kept.isEmpty() ? QSslCertificate(content, QSsl::Der).toPem() : kept;
 }
 
+/// Returns whether there were any.
+bool removeProjectKeys(ClusterFile &file)
+{
+    bool hadKeys = false;
+    const auto remove = [&hadKeys](std::optional<InstallSettings> &install) {
+        if (!install)
+            return;
+        hadKeys = hadKeys || !install->composeProject.isEmpty() || !install->composeEnvFile.isEmpty();
+        install->composeProject = install->composeEnvFile = QString();
+    };
+    remove(file.install);
+    for (Node &node : file.nodes)
+        remove(node.install);
+    return hadKeys;
+}
+
 } // namespace
 
 RecorderCopy::RecorderCopy(const SetupMeans &means, ClusterFile file, bool isLocal)
@@ -135,13 +151,18 @@ RecorderCopy::Adapted RecorderCopy::adaptedTo(const QVersionNumber &version, con
     const auto isReadOverSsh = [&file](const DatabaseServer &each) {
         return !each.service.isEmpty() && !file.database.login;
     };
-    if (!mayLogIn()) {
+    // An older recorder refuses these keys, and without them it would look for another project's containers.
+    const bool lacksProject = !m_isLocal && version < QVersionNumber(0, 7) && removeProjectKeys(file);
+    if (lacksProject || !mayLogIn()) {
         for (Node &node : file.nodes)
             node.ssh.reset();
         file.ssh = {};
         std::erase_if(file.database.servers, isReadOverSsh);
         file.extras->accessLog = {};
-        adapted.notes << tr("The recorder will not log in to the hosts, because you have not agreed to that here.");
+        adapted.notes
+            << (lacksProject
+                    ? tr("Until you upgrade the recorder, it does not log in to the hosts.")
+                    : tr("The recorder will not log in to the hosts, because you have not agreed to that here."));
     }
     if (!machinesWithSsh(file).empty() || !file.jumpHost.isEmpty())
         adapted.notes << tr(

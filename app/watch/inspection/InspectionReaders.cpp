@@ -4,6 +4,7 @@
 #include "base/JsonReading.h"
 #include "cluster/ProductProfile.h"
 #include "logs/LogLine.h"
+#include <QDir>
 #include <QHostAddress>
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -237,6 +238,22 @@ QJsonObject memoryKillIn(const QString &output)
             {u"complete"_s, oldest > 0 && now - oldest >= RecentSeconds}};
 }
 
+/// The other Compose project that has containers from the node's files, if any.
+QJsonObject projectsIn(const QString &output, const InstallSettings &install)
+{
+    static const QRegularExpression container = linePattern(uR"(^Project=([\w-]{1,128})\|(.*)$)"_s);
+    if (!output.trimmed().endsWith(u"Listed"))
+        return {};
+    const QString own = propertiesIn(output).value(u"Own"_s, install.composeProject).remove(u'"');
+    QJsonObject result{{u"listed"_s, true}};
+    for (const QRegularExpressionMatch &match : container.globalMatch(output)) {
+        const QString file = match.captured(2).section(u',', 0, 0);
+        if (match.captured(1) != own && QDir::cleanPath(file) == QDir::cleanPath(install.composeFiles.value(0)))
+            result.insert(u"other"_s, match.captured(1));
+    }
+    return result;
+}
+
 QJsonObject variablesIn(const QString &output)
 {
     static const QRegularExpression name(uR"(\b([A-Z0-9_]{1,120})=)"_s);
@@ -254,6 +271,8 @@ QJsonObject readInspection(const QString &command, const QString &output, const 
         return serviceIn(output);
     if (command == u"details")
         return detailsIn(output);
+    if (command == u"projects")
+        return projectsIn(output, machine.install);
     if (command == u"journal")
         return journalIn(output);
     if (command == u"services")

@@ -150,6 +150,42 @@ class Scenes:
         self.site.configure(install={'service': 'chat'})
         self.assertIn('mattermost.service', self.follow(*self.diagnose('refused', 'no unit named chat')))
 
+    def plan_backup(self, *options, paste=''):
+        command = shlex.join([str(self.desktop.program), 'guide', str(self.site.file), 'backup', *options])
+        return self.desktop.output('sh', '-c', f'printf %s "$0" | {command} 2>&1', paste)
+
+    def seen(self):
+        facts = json.JSONDecoder().raw_decode(self.plan_backup('--json'))[0]['site']
+        return {each['fact']: each['value'] for each in facts}
+
+    def test_the_installation_is_read_as_systemd_resolves_it(self):
+        source = 'MM_SQLSETTINGS_DATASOURCE=postgres://mmuser:Fern5050Eel@localhost/mattermost'
+        self.host.run('''mkdir -p /opt/state/data /opt/mattermost/config /etc/mattermost; ln -s state /opt/link
+            echo {} | tee /opt/mattermost/config/config.json >/etc/mattermost/config.json''')
+        for unit, variables, fact, value in (
+                ('WorkingDirectory=/opt/link', '', 'dataFolder', '/opt/state/data'),
+                ('', f'{source}_test\n{source}', 'databaseName', 'mattermost'),
+                ('Environment=MM_FILESETTINGS_DIRECTORY=/opt/unit',
+                 'MM_FILESETTINGS_DIRECTORY=/opt/old\nMM_FILESETTINGS_DIRECTORY=/opt/new', 'dataFolder', '/opt/new'),
+                ('', 'MM_FILESETTINGS_DIRECTORY = "/opt/up loads"', 'dataFolder', '/opt/up loads'),
+                ('Environment=MM_CONFIG=/etc/mattermost/config.json', '', 'configFile', '/etc/mattermost/config.json')):
+            self.host.run(f'umask 077; echo {shlex.quote(variables)} >/etc/chat.env')
+            self.change_unit(rf'[Service]\nEnvironmentFile=/etc/chat.env\nEnvironmentFile=-/etc/none\n{unit}\n')
+            for action in 'restart', 'stop':
+                self.host.run(f'systemctl reset-failed mattermost; systemctl {action} mattermost')
+                self.assertEqual(self.seen().get(fact), value, (action, unit, variables))
+        self.assertNotIn('Fern5050Eel', self.host.run('journalctl'))
+
+    def test_sudo_with_a_password_and_a_paste_instead(self):
+        self.host.run('''mkdir /opt/mattermost/config; sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers
+            echo '{"FileSettings": {"Directory": "/opt/storage/uploads"}}' >/opt/mattermost/config/config.json''')
+        self.assertIn('NOPASSWD', self.plan_backup())
+        self.desktop.output(self.desktop.program, 'audit', self.site.file, '--host-script', self.site.shared / 'look')
+        paste = self.host.run('sh /srv/look app1')
+        self.assertIn('/opt/storage/uploads', self.plan_backup('--json', '--host-output', '-', paste=paste))
+        for damaged in paste[:paste.index('/uploads')], paste.replace('/uploads', '\n/uploads'):
+            self.assertRegex(self.plan_backup('--host-output', '-', paste=damaged), r'^[^\n]* is incomplete[^\n]*\n?$')
+
     def test_a_stop_and_a_start_that_hang(self):
         self.host.run('touch /run/fault-start; systemctl restart --no-block mattermost')
         wait_for(lambda: 'Pinging' in self.host.run('journalctl -u mattermost -n 1'), 'the last step')

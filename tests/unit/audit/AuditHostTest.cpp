@@ -149,6 +149,25 @@ TEST(HostCommand, TellsNothingWhereTheToolsFail)
     EXPECT_EQ(host->diskOf(u"/nowhere/at all"_s), nullptr);
 }
 
+TEST(HostCommand, APasteThatIsCutOrWrappedSaysNothingOfTheInstallation)
+{
+    const QTemporaryDir tools;
+    writeTool(tools, u"python3"_s, "echo 'Site.dataFolder=/srv/storage/up loads'");
+    TargetState server = nodeWith(u"app1"_s, u"/opt/mattermost"_s);
+    server.settings.product = u"mattermost"_s;
+    const QString whole = runInShell(tools, hostCommand(server));
+    const auto folderIn = [](const QString &node, const QString &text) {
+        HostAnswers answers;
+        const bool isWhole = answers.add(node, text).incomplete.isEmpty();
+        const HostFacts *host = answers.host(u"app1"_s);
+        return QString((host ? host->installation.dataFolder : QString()) + (isWhole ? u""_s : u"incomplete"_s));
+    };
+    EXPECT_EQ(folderIn({}, QString(whole).replace(u"\n"_s, u"  \r\n"_s)), u"/srv/storage/up loads");
+    EXPECT_EQ(folderIn({}, whole.left(whole.indexOf(u"/up loads"))), u"incomplete");
+    EXPECT_EQ(folderIn({}, QString(whole).replace(u"/up loads"_s, u"\n/up loads"_s)), u"incomplete");
+    EXPECT_EQ(folderIn(u"app1"_s, whole.mid(whole.indexOf(u"Site.dataFolder"))), u"incomplete");
+}
+
 TEST(HostCommand, AsksForEveryKernelValueThatIsJudged)
 {
     HostFacts host{.memoryMiB = 1};

@@ -123,6 +123,38 @@ TEST(Site, AContainerMustBeTheOneThatIsDescribed)
         HasSubstr("needs PostgreSQL 14 or later, but the server runs 13"));
 }
 
+TEST(Site, AProjectOfAnotherNameIsOfferedAsTheCorrection)
+{
+    InstallSettings install{.composeFiles = {u"/srv/chat/a.yml"_s}};
+    const auto read = [](const QString &labels) -> QString {
+        return u"Site.containers=listed\nSite.project=chat\n"
+               "Site.container=mm|mattermost/mattermost-team-edition:10|exited|mattermost|/srv/chat/a.yml|"_s +
+               labels;
+    };
+    EXPECT_EQ(refusalOf(read(u"chat|/srv/chat/.env"_s), install), "");
+    EXPECT_THAT(refusalOf(read(u"team|"_s), install), HasSubstr(R"("composeProject":"team")"));
+    EXPECT_THAT(refusalOf(read(u"chat|/etc/chat.env"_s), install),
+                AllOf(HasSubstr(R"("composeEnvFile":"/etc/chat.env")"), Not(HasSubstr("composeProject"))));
+    EXPECT_THAT(refusalOf(read(u"chat|/a.env,/b.env"_s), install), HasSubstr("several env files"));
+    install.composeProject = u"team"_s;
+    install.composeEnvFile = u"/etc/chat.env"_s;
+    EXPECT_EQ(refusalOf(read(u"team|/etc/chat.env"_s), install), "");
+    EXPECT_THAT(Planned(u"10.11.2"_s, u"10.11.3"_s, read(u"team|/etc/chat.env"_s), install).commands(),
+                AllOf(HasSubstr("docker compose -p team --env-file /etc/chat.env -f /srv/chat/a.yml stop"),
+                      Not(HasSubstr("docker compose -f"))));
+}
+
+TEST(Site, SaysWhereSudoWillNotDo)
+{
+    const Planned password(u"10.11.2"_s, u"10.11.3"_s, Tarball + u"Site.sudo=refused"_s);
+    EXPECT_THAT(password.said(PlanReason::Kind::NoRoot), HasSubstr("NOPASSWD"));
+    EXPECT_EQ(password.made.plan.decision, Plan::Decision::Warn);
+    const Planned rootless(u"10.11.2"_s, u"10.11.3"_s, u"Site.engine=[name=seccomp,profile=builtin name=rootless]"_s,
+                           InstallSettings{.composeFiles = {u"/srv/chat/a.yml"_s}});
+    EXPECT_THAT(rootless.said(PlanReason::Kind::NoRoot), HasSubstr("rootless"));
+    EXPECT_EQ(rootless.made.plan.decision, Plan::Decision::Refuse);
+}
+
 TEST(Site, AFactBeatsADefault)
 {
     const Planned site(

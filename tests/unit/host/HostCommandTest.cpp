@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The fixed list, run in a real shell in which each tool only writes down how it was called.
 #include "host/HostCommand.h"
+#include "base/ScriptLines.h"
+#include "host/HostScript.h"
 
 #include "support/PrintTo.h"
 
@@ -73,7 +75,8 @@ public:
     static inline const QStringList Tools =
         u"cat chronyc cut df docker findmnt getcap gitlab-ctl grep id journalctl ls nproc ss sudo sysctl tail "
         u"systemctl "
-        "tar timedatectl wc find sed sort zcat date stat head ps readlink du dpkg-query uname getconf tr"_s.split(u' ');
+        "tar timedatectl wc find sed sort zcat date stat head ps readlink du dpkg-query uname getconf tr python3"_s
+            .split(u' ');
 
     Recorder()
     {
@@ -130,7 +133,10 @@ bool isReading(const QStringList &call)
     if (tool == u"systemctl" || tool == u"timedatectl")
         return first == u"show";
     if (tool == u"docker")
-        return first == u"inspect" || first == u"ps" || first == u"logs" || (first == u"cp" && call.back() == u"-");
+        return first == u"inspect" || first == u"info" || first == u"ps" || first == u"logs" ||
+               (first == u"cp" && call.back() == u"-");
+    if (tool == u"python3") // the tests of the installation run its script
+        return first == u"-I" && call.value(2) == u"-";
     if (tool == u"gitlab-ctl")
         return first == u"status";
     if (tool == u"chronyc")
@@ -160,8 +166,9 @@ TEST(HostCommands, OnlyRead)
     Recorder recorder;
     for (const QString &line : linesOf(machines())) {
         SCOPED_TRACE(line.toStdString());
-        EXPECT_FALSE(QString(line).remove(u"2>&1"_s).remove(u">/dev/null"_s).contains(u'>')) << "writes a file";
-        EXPECT_FALSE(line.contains(u'\n'));
+        QString shell = QString(line).remove(quotedScript(u"mattermost.py"_s));
+        EXPECT_FALSE(shell.remove(u"2>&1"_s).remove(u">/dev/null"_s).contains(u'>')) << "writes a file";
+        EXPECT_FALSE(shell.contains(u'\n'));
         for (const QStringList &call : recorder.run(line))
             EXPECT_TRUE(isReading(call)) << call.join(u' ').toStdString();
         EXPECT_FALSE(recorder.errors.contains("not found")) << recorder.errors.toStdString();
@@ -203,6 +210,15 @@ TEST(HostCommands, AreShownAsTheyRun)
     EXPECT_EQ(mounts.shell, u"findmnt -n -o TARGET,SOURCE,FSTYPE,OPTIONS -T /opt/chat/data"_s);
     EXPECT_EQ(mounts.asRoot, QString());
     EXPECT_EQ(mounts.shown, u"findmnt -n -o TARGET,SOURCE,FSTYPE,OPTIONS -T {data}"_s);
+}
+
+TEST(HostCommands, AScriptIsShownWholeAndAgreedAsOneLine)
+{
+    const std::vector<HostCommand> commands = hostCommands(machine(u"mattermost"_s, Kind::Tarball));
+    const HostCommand &places = named(commands, u"installed-places"_s);
+    EXPECT_FALSE(places.shown.contains(u'\n'));
+    EXPECT_EQ(asReadableLines(places.shown).remove(u"[sudo -n] "_s), places.shell);
+    EXPECT_TRUE(places.asRoot.endsWith(u"\n' | sudo -n python3 -I - chat /opt/chat"));
 }
 
 TEST(HostCommands, HaveNamesAndFilesOfTheirOwn)

@@ -28,6 +28,13 @@ TEST(ContainerSite, HasOnlyServicesOfTheServersOwnProject)
               (ContainerSite{.service = u"chat"_s, .composeFiles = {u"/mm/a.yml"_s}, .proxyContainer = u"web"_s}));
 }
 
+TEST(ContainerSite, HasTheProjectAndTheVariablesOfTheLabels)
+{
+    EXPECT_EQ(siteIn({SeenServer + u"|team|/etc/chat.env"_s, SeenPostgres + u"|mm|"_s}),
+              (ContainerSite{u"chat"_s, {u"/mm/a.yml"_s}, u"team"_s, u"/etc/chat.env"_s}));
+    EXPECT_EQ(siteIn({SeenServer + u"|mm|/mm/.env"_s}), (ContainerSite{u"chat"_s, {u"/mm/a.yml"_s}}));
+}
+
 TEST(ContainerSite, IsEmptyIfItIsNotCertainWhichServerIsMeant)
 {
     EXPECT_EQ(siteIn({SeenServer, u"server=mattermost.service|mm|mm|/opt/mattermost/bin/mattermost"_s}),

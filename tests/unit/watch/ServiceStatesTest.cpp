@@ -171,7 +171,7 @@ TEST_F(ServiceStates, OfCompose)
 {
     bench.file.install.emplace().kind = InstallSettings::Kind::Docker;
     bench.file.install->composeFiles = {u"/c.yml"_s};
-    EXPECT_THAT(story(), ContainsRegex("[$] sudo docker compose -f /c.yml ps"));
+    EXPECT_THAT(story(), AllOf(ContainsRegex("[$] sudo docker compose -f /c.yml ps"), Not(ContainsRegex(" up "))));
     useContainer(u"created"_s);
     EXPECT_THAT(story(),
                 AllOf(ContainsRegex("^[^\n]*Docker could not start.*AppArmor enabled"), Not(ContainsRegex("Save"))));
@@ -182,7 +182,11 @@ TEST_F(ServiceStates, OfCompose)
     EXPECT_TRUE(showsNoContainer({}, uR"("docker inspect" requires at least 1 argument.)"_s));
     EXPECT_FALSE(showsNoContainer({}, u"Cannot connect to the Docker daemon"_s));
     outputs["unit"] = u"LoadState=not-found\nActiveState=\n"_s;
+    EXPECT_THAT(story(), AllOf(ContainsRegex("#1.*compose ls -a\n"), Not(ContainsRegex(" up "))));
+    outputs["projects"] = u"Project=chat|/c.yml\nProject=wiki|/w.yml\nProject=|\nOwn=chat\nListed\n"_s;
     EXPECT_THAT(story(), ContainsRegex("^app1 is down: there is no container.*#1.*c.yml up -d\n"));
+    outputs["projects"].prepend(u"Project=team|/c.yml,/d.yml\n"_s);
+    EXPECT_THAT(story(), AllOf(ContainsRegex("#1 Set install.composeProject to team "), Not(ContainsRegex(" up "))));
 }
 
 TEST_F(ServiceStates, GitLabsSupervisorIsNotItsServer)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/page/HostsForm.h"
 
+#include "base/ScriptLines.h"
 #include "base/TypedText.h"
 #include "cluster/ContainerCommands.h"
 #include "cluster/ExtraSettings.h"
@@ -146,6 +147,8 @@ private:
         install.composeFiles.clear();
         for (const QString &path : m_compose->text().trimmed().split(u',', Qt::SkipEmptyParts))
             install.composeFiles << typedValue(path);
+        if (install.composeFiles.isEmpty())
+            install.composeProject = install.composeEnvFile = QString();
         if (!install.service.isEmpty() || !install.composeFiles.isEmpty()) {
             install.kind = InstallSettings::Kind::Docker;
             install.path = install.path.isEmpty() ? profileOf(before().product).containerPath : install.path;
@@ -189,7 +192,7 @@ private:
         auto shown = m_commands.begin();
         for (const HostPurpose &purpose : HostPurpose::of(file)) {
             shown->first->setVisible(!purpose.commands.isEmpty());
-            (shown++)->second->setCode(words::visible(purpose.commands.join(u"\n\n")));
+            (shown++)->second->setCode(words::visible(asReadableLines(purpose.commands.join(u"\n\n"))));
         }
     }
 
@@ -210,6 +213,8 @@ private:
             draft.setValue(u"install.kind"_s, u"docker"_s);
             draft.setValue(u"install.path"_s, install->path);
             draft.setValue(u"install.service"_s, unlessEmpty(install->service));
+            draft.setValue(u"install.composeProject"_s, unlessEmpty(install->composeProject));
+            draft.setValue(u"install.composeEnvFile"_s, unlessEmpty(install->composeEnvFile));
             draft.setValue(u"install.composeFiles"_s, install->composeFiles.isEmpty()
                                                           ? QJsonValue(QJsonValue::Undefined)
                                                           : QJsonArray::fromStringList(install->composeFiles));
@@ -276,6 +281,18 @@ private:
                                                      [this](const ContainerSite &site) { offer(site); });
     }
 
+    /// These keys have no fields; the commands show them. Returns whether they have changed.
+    bool takeProject(const ContainerSite &site)
+    {
+        const InstallSettings known = m_install;
+        if (!site.composeProject.isEmpty())
+            m_install.composeProject = site.composeProject;
+        if (!site.composeEnvFile.isEmpty())
+            m_install.composeEnvFile = site.composeEnvFile;
+        m_hasFoundInstall = m_hasFoundInstall || m_install != known;
+        return m_install != known;
+    }
+
     /// Other values mean other commands, so nothing is saved until the user has agreed to those too.
     void offer(const ContainerSite &site)
     {
@@ -299,6 +316,7 @@ private:
             fill(m_container, site.service);
             fill(m_compose, site.composeFiles.join(u", "));
         }
+        isNews = takeProject(site) || isNews;
         if (!site.databaseService.isEmpty() || (site.isDatabaseElsewhere && before().database.servers.empty()))
             fill(m_database, site.databaseService);
         if (m_database && m_databaseName.isEmpty() && !site.databaseName.isEmpty() &&

@@ -3,6 +3,7 @@
 #include "ui/setup/page/RecorderForm.h"
 
 #include "base/PlainText.h"
+#include "base/ScriptLines.h"
 #include "base/TypedText.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
@@ -191,7 +192,7 @@ void RecorderForm::review()
     const RecorderCopy::Adapted adapted = m_copy->adaptedTo(m_survey.version, m_survey.secrets);
     if (!adapted.newCommands.isEmpty()) {
         addLine(tr("The recorder may also run these read-only commands on the hosts:"));
-        m_lines->addWidget(newCode(words::visible(adapted.newCommands.join(u"\n\n"))));
+        m_lines->addWidget(newCode(words::visible(asReadableLines(adapted.newCommands.join(u"\n\n")))));
     }
     const bool isNew = m_survey.preparedFor.isEmpty();
     QStringList warnings = adapted.notes;
