@@ -5,8 +5,10 @@ import json
 import re
 import shutil
 import signal
+import subprocess
 import time
 from datetime import datetime
+from unittest import mock
 
 from live.hosts.guided import Guide, receive_alerts
 from live.hosts.machines import NEW, OLD, Site
@@ -124,6 +126,62 @@ class Scenes:
         back.see(r'\] Check the whole cluster|This step needs you')
         self.assertEqual(self.versions(), {OLD})
         self.assertEqual(self.user.failures(), [500] * failed)
+
+    def locked(self):
+        return {name for name, host in self.site.hosts.items() if host.run('ls /var/lib/rollcall || true')}
+
+    def test_a_second_guide_is_refused_until_the_first_has_rolled_back(self):
+        self.open(2)
+        node = self.site.hosts['node1']
+        node.hold()
+        first = self.run_it('restart', '--soak', '1s', '--journal', self.journal)
+        self.assertIn('it locks each host', first.shown)
+        wait_for(node.is_busy, 'the stop')
+        node.power_off()
+        node.boot()
+        first.see('rebooted before the command had a result')
+        self.assertEqual(self.locked(), {'node1', 'proxy'})
+
+        with mock.patch.dict(self.desktop.environment, XDG_DATA_HOME=str(self.desktop.home / '.local/colleague')):
+            second = self.run_it('restart')
+        second.see(r'is changing node1, and was at the step “Stop Mattermost on node1”.*sudo rm /var/lib/rollcall/lock')
+        second.type('abort')
+        self.assertEqual(self.end(second), 2)
+        self.assertEqual(self.locked(), {'node1', 'proxy'})
+
+        first.type('rollback')
+        first.see(QUESTION)
+        first.type('chat')
+        first.see(r'\d +complete\n')
+        self.end(first)
+        self.assertEqual(self.locked(), set())
+
+    def test_an_abort_releases_the_stop_and_names_a_lock_that_is_left(self):
+        self.open(2)
+        node = self.site.hosts['node1']
+        node.hold('exit 1')
+        guide = self.run_it('restart', '--journal', self.journal)
+        guide.see('type run to try again')
+        node.run("""echo 'rm "$0"' >/var/lib/rollcall/release""")
+        self.site.hosts['proxy'].run('kill $(cat /run/sshd.pid)')
+        guide.type('abort')
+        guide.see('proxy may still be locked .*sudo rm /var/lib/rollcall/lock')
+        self.assertEqual(self.end(guide), 2)
+        self.assertEqual(self.locked(), {'proxy'})
+
+    def test_with_a_watch_and_the_name_piped_in_without_end_a_stopped_run_ends_after_its_alert(self):
+        self.open(2)
+        self.site.hosts['node1'].hold('exit 1')
+        self.site.callback(self.desktop.start(self.desktop.program, 'watch', self.site.file,
+                                              stdout=subprocess.DEVNULL).kill)
+        wait_for(lambda: list(self.desktop.home.glob('.local/**/*.trail')), 'the watch to serve the channel')
+        guide = self.desktop.start('sh', '-c', 'yes chat | "$0" guide "$1" restart --run', self.desktop.program,
+                                   self.site.file, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        wait_for(lambda: self.alerts, 'the alert')
+        text = guide.communicate(timeout=30)[0]
+        self.assertEqual(guide.returncode, 2, text[-3000:])
+        self.assertIn('standard input only repeats one line', text)
+        self.assertLess(len(text), 20000)
 
     def test_a_sudo_that_needs_a_password_is_found_first(self):
         self.open(2)
