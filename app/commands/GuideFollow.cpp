@@ -454,11 +454,11 @@ void GuideFollow::offerRun()
     if (offer.commands.empty() || offer.isInteractive)
         return m_printer->say(u"Rollcall cannot run anything now."_s);
     for (const StepOffer::Command &each : offer.commands)
-        m_printer->say(each.remote.login == RemoteCommand::Here
-                           ? u"  %1$ %2"_s.arg(each.remote.login, each.remote.shell)
-                           : u"  %1 (ssh %2)$ %3"_s.arg(each.host, each.remote.login, each.remote.shell));
+        m_printer->sayCommand(each.remote.login == RemoteCommand::Here
+                                  ? u"  %1$ %2"_s.arg(each.remote.login, each.remote.shell)
+                                  : u"  %1 (ssh %2)$ %3"_s.arg(each.host, each.remote.login, each.remote.shell));
     for (const ProcedureCommand &each : offer.byHand)
-        m_printer->say(u"  not included, run it yourself: %1$ %2"_s.arg(each.host, each.run));
+        m_printer->sayCommand(u"  not included, run it yourself: %1$ %2"_s.arg(each.host, each.run));
     // A name rather than yes, which could be meant for another question.
     m_offer = offer;
     m_printer->say(u"Type %1 to run these commands, or anything else to leave them."_s.arg(m_watch.file().name));

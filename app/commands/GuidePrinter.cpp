@@ -10,6 +10,7 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
 #include "guide/soak/Aside.h"
 #include "guide/soak/Hold.h"
@@ -154,6 +155,12 @@ void GuidePrinter::say(const QString &line)
         m_broken();
 }
 
+void GuidePrinter::sayCommand(const QString &text)
+{
+    for (const QString &line : text.split(u'\n'))
+        say(line);
+}
+
 void GuidePrinter::write(const QJsonObject &line)
 {
     if (m_form == Form::Json &&
@@ -244,7 +251,7 @@ void GuidePrinter::happened(const RolloutEvent &event)
         for (const ProcedureStep *step : m_rollout->remainingUndo()) {
             say(u"  to undo: "_s + step->back.text.english());
             for (const QString &line : commandLines(step->back.commands))
-                say(u"    "_s + line);
+                sayCommand(u"    "_s + line);
         }
         if (const std::vector<GuideText> losses = lossesOf(state, m_rollout->cluster()); !losses.empty()) {
             say(u"What undoing does not bring back:"_s);
@@ -256,6 +263,8 @@ void GuidePrinter::happened(const RolloutEvent &event)
         break;
     case Kind::Completed:
         say(u"%1   complete"_s.arg(time));
+        for (const GuideText &result : provenResults(state))
+            say(u"  "_s + result.english());
         showExperience();
         for (const GateOverride &each : state.overrides)
             say(u"  overridden: %1: %2"_s.arg(each.gate, each.reason));
@@ -290,7 +299,7 @@ void GuidePrinter::showTitle()
 void GuidePrinter::showCommands(const std::vector<ProcedureCommand> &commands)
 {
     for (const QString &line : commandLines(commands))
-        say(u"  "_s + line);
+        sayCommand(u"  "_s + line);
 }
 
 void GuidePrinter::showStep(const StepOffer &offer)
@@ -534,7 +543,7 @@ void GuidePrinter::sayOutput()
         const ProcedureStep *step = run.step == state.runs.back().step ? state.plan->step(run.step) : nullptr;
         if (!step)
             continue;
-        say(u"  %1$ %2"_s.arg(run.login, run.commandIn(*step)));
+        sayCommand(u"  %1$ %2"_s.arg(run.login, run.commandIn(*step)));
         for (const QString &line : run.output.split(u'\n', Qt::SkipEmptyParts))
             say(u"  | "_s + line);
     }

@@ -34,6 +34,8 @@ public:
     /// Also makes the next update() repeat itself.
     void sayStatus();
     void say(const QString &line);
+    /// A script keeps its lines.
+    void sayCommand(const QString &text);
     /// The gate whose question was printed last and is still open; empty if none.
     const QString &asked() const { return m_asked; }
 

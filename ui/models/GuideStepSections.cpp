@@ -4,6 +4,7 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Comparison.h"
@@ -286,6 +287,14 @@ GuideSection onlyConfirmed(const RolloutState &state)
     return section;
 }
 
+GuideSection results(const RolloutState &state)
+{
+    GuideSection section{.id = u"results"_s, .heading = GuideSections::tr("What was compared")};
+    for (const GuideText &result : provenResults(state))
+        section.rows.push_back({.text = guide_words::text(result)});
+    return section;
+}
+
 GuideSection unchecked(const RolloutState &state)
 {
     GuideSection section{.id = u"unchecked"_s,
@@ -412,7 +421,7 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
         if (GuideSection lost = losses(rollout); !lost.rows.empty())
             sections.push_back(std::move(lost));
     }
-    for (GuideSection &section : std::array{overrides(state), absences(state, utc), unchecked(state),
+    for (GuideSection &section : std::array{overrides(state), absences(state, utc), results(state), unchecked(state),
                                             inconclusive(state), onlyConfirmed(state), course(state)}) {
         if (!section.rows.empty())
             sections.push_back(std::move(section));

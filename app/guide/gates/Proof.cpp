@@ -6,6 +6,7 @@
 #include "base/Clock.h"
 #include "base/TypedText.h"
 #include "base/Utc.h"
+#include "guide/gates/DataProofs.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -28,7 +29,7 @@ struct Row
     ProofKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 9> rows{{
+constexpr std::array<Row, 14> rows{{
     {ProofKind::DatabaseBackup, "database-backup"_L1},
     {ProofKind::MysqlBackup, "mysql-backup"_L1},
     {ProofKind::Checksum, "checksum"_L1},
@@ -38,6 +39,11 @@ constexpr std::array<Row, 9> rows{{
     {ProofKind::PostgresVersion, "postgres-version"_L1},
     {ProofKind::Losses, "losses"_L1},
     {ProofKind::Output, "output"_L1},
+    {ProofKind::SavedUploads, "saved-uploads"_L1},
+    {ProofKind::StagedUploads, "staged-uploads"_L1},
+    {ProofKind::RestoredUploads, "restored-uploads"_L1},
+    {ProofKind::DatabaseCopy, "database-copy"_L1},
+    {ProofKind::Connection, "connection"_L1},
 }};
 
 ProofResult bad(const char *text, QJsonObject values = {})
@@ -297,8 +303,9 @@ ProofResult judgeProof(ProofKind kind, const QString &pasted, const QString &exp
         return judgeLosses(lines);
     case ProofKind::Output:
         return judgeOutput(lines, expected);
+    default:
+        return judgeFigures(kind, lines, expected);
     }
-    return {};
 }
 
 } // namespace rollcall

@@ -21,6 +21,12 @@ enum class ProofKind {
     PostgresVersion,  ///< as the server or its program prints it; `expected` is the least that will do
     Losses,           ///< how much of the present database is not in a backup
     Output, ///< of any command. It has each line of `expected`; after a `!` stands what no line may begin with
+    // The rest judge figures; see DataProofs.h.
+    SavedUploads,    ///< a new backup against its database; `expected` is `no` if it is to have none
+    StagedUploads,   ///< an unpacked backup against its database
+    RestoredUploads, ///< the same after the switch
+    DatabaseCopy,    ///< `expected` is the major version of PostgreSQL
+    Connection,      ///< the product uses this database, which takes a write
 };
 QString proofKindName(ProofKind kind); ///< `database-backup`
 std::optional<ProofKind> proofKindFromName(QStringView name);

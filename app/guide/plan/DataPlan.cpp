@@ -18,6 +18,14 @@ namespace {
 
 /// From this version on, the official image keeps its data one folder higher.
 constexpr int PostgresWithNewMount = 18;
+constexpr auto OldMount = "/var/lib/postgresql/data"_L1;
+constexpr auto NewMount = "/var/lib/postgresql"_L1;
+constexpr qsizetype LongestDatabaseName = 63;
+
+QString mountOf(int postgres)
+{
+    return postgres < PostgresWithNewMount ? OldMount : NewMount;
+}
 
 QString yesIf(bool isSo)
 {
@@ -34,10 +42,19 @@ bool isWithin(const QString &path, const QString &folder)
     return QString(path + u'/').startsWith(QString(folder + u'/'));
 }
 
+/// Whether the folder of the configuration file can be saved and replaced as a whole, unlike `/etc`.
+bool isOnlyForSettings(const QString &folder, const Installation &seen)
+{
+    static const QRegularExpression Name(u"(mattermost|config)[^/]*\\z"_s);
+    const QStringList others{seen.folder, seen.dataFolder, seen.pluginFolder};
+    return folder.contains(Name) &&
+           std::ranges::none_of(others, [&folder](const QString &other) { return isWithin(other, folder); });
+}
+
 } // namespace
 
 DataPlan::DataPlan(const ClusterState &state, const HostAnswers &answers, const ClusterFacts &facts)
-    : m_state(state), m_facts(facts)
+    : m_state(state), m_answers(answers), m_facts(facts)
 {
     const auto first = std::ranges::find_if(state.targets, [&state](const TargetStatePtr &target) {
         return target->settings.isNode() && target->settings.product == state.file->product;
@@ -73,44 +90,61 @@ int DataPlan::postgres() const
     return m_facts.value(u"PostgreSQL"_s).toInt();
 }
 
-DataPlan::Values DataPlan::folderValues() const
+DataPlan::Values DataPlan::folderValues(const InstallSettings &install, const Installation &seen) const
 {
-    const InstallSettings &install = m_node.install;
-    const QString composeFolder = parentOf(install.composeFiles.value(0));
     Values values;
-    if (isCompose())
-        values = {{u"siteFolder"_s, composeFolder}, {u"filesFolder"_s, composeFolder + u"/volumes/app/mattermost"_s}};
     // What the host did not show is derived from the settings that the server reports.
-    const QDir work(m_seen.workFolder.isEmpty() ? install.path : m_seen.workFolder);
-    const auto place = [&](const QString &name, const QString &seen, const QString &written) {
+    const QDir work(seen.workFolder.isEmpty() ? install.path : seen.workFolder);
+    const auto place = [&](const QString &name, const QString &shown, const QString &written) {
         const QString path = QDir::cleanPath(work.filePath(written));
-        const QString derived = isCompose() ? m_seen.mounted(install.service, path) : path;
-        if (!seen.isEmpty() || !derived.isEmpty())
-            values.insert(name, seen.isEmpty() ? derived : seen);
+        const QString derived = install.composeFiles.isEmpty() ? path : seen.mounted(install.service, path);
+        if (!shown.isEmpty() || !derived.isEmpty())
+            values.insert(name, shown.isEmpty() ? derived : shown);
     };
     const QString uploads = m_facts.value(u"FileSettings.Directory"_s);
-    place(u"configFolder"_s, m_seen.configFolder, install.path + u"/config"_s);
-    place(u"dataFolder"_s, m_seen.dataFolder, uploads.isEmpty() ? u"data"_s : uploads);
-    place(u"pluginFolder"_s, m_seen.pluginFolder, m_facts.value(u"PluginSettings.Directory"_s, u"plugins"_s));
-    place(u"webPluginFolder"_s, m_seen.webPluginFolder,
+    place(u"configFolder"_s, seen.configFolder, install.path + u"/config"_s);
+    place(u"dataFolder"_s, seen.dataFolder, uploads.isEmpty() ? u"data"_s : uploads);
+    place(u"pluginFolder"_s, seen.pluginFolder, m_facts.value(u"PluginSettings.Directory"_s, u"plugins"_s));
+    place(u"webPluginFolder"_s, seen.webPluginFolder,
           m_facts.value(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
-    const QString driver = m_facts.value(u"FileSettings.DriverName"_s, m_seen.fileStore);
+    const QString driver = m_facts.value(u"FileSettings.DriverName"_s, seen.fileStore);
     const bool isLocal = driver.isEmpty() || driver == "local"_L1;
-    const bool isDisputed = !uploads.isEmpty() && !m_seen.dataSetting.isEmpty() &&
-                            QDir::cleanPath(uploads) != QDir::cleanPath(m_seen.dataSetting);
-    const bool hasData = !m_seen.dataFolder.isEmpty() ||
-                         (!uploads.isEmpty() && !m_seen.workFolder.isEmpty() && values.contains(u"dataFolder"_s));
-    const bool hasConfig = !m_seen.configFolder.isEmpty() &&
-                           (m_seen.isConfigInDatabase || isWithin(m_seen.configFile, m_seen.configFolder));
+    const bool isDisputed = !uploads.isEmpty() && !seen.dataSetting.isEmpty() &&
+                            QDir::cleanPath(uploads) != QDir::cleanPath(seen.dataSetting);
+    const bool hasData = !seen.dataFolder.isEmpty() ||
+                         (!uploads.isEmpty() && !seen.workFolder.isEmpty() && values.contains(u"dataFolder"_s));
+    const bool hasConfig = seen.isConfigInDatabase ? !seen.configFolder.isEmpty() : !seen.configFile.isEmpty();
+    if (!seen.configFile.isEmpty())
+        values.insert(u"configFile"_s, seen.configFile);
+    if (const QString folder = parentOf(seen.configFile); !seen.configFile.isEmpty() && isOnlyForSettings(folder, seen))
+        values.insert(u"configFolder"_s, folder);
     values.insert(u"hasUploads"_s, yesIf(isLocal));
     values.insert(u"areFoldersSeen"_s, yesIf(hasConfig && (!isLocal || (hasData && !isDisputed))));
     return values;
 }
 
+QString DataPlan::stamp() const
+{
+    return m_state.utc.toUTC().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
+}
+
+QString DataPlan::plannedMount() const
+{
+    const auto found = std::ranges::find_if(m_seen.plannedMounts, [this](const Installation::Mount &each) {
+        return each.service == databaseService() && (each.inside == OldMount || each.inside == NewMount);
+    });
+    return found == m_seen.plannedMounts.end() ? QString() : found->inside;
+}
+
+int DataPlan::advisedPostgres() const
+{
+    return plannedMount() == NewMount ? PostgresWithNewMount : AdvisedPostgres;
+}
+
 DataPlan::Values DataPlan::databaseValues() const
 {
     const ClusterFile &file = *m_state.file;
-    const Values here{{u"databaseOn"_s, m_node.name}, {u"isDatabaseApart"_s, u"no"_s}};
+    const Values here{{u"databaseOn"_s, m_node.name}};
     Values values{{u"databaseIn"_s, u"host"_s}};
     if (const QString service = databaseService(); !service.isEmpty()) {
         values = here;
@@ -129,7 +163,7 @@ DataPlan::Values DataPlan::databaseValues() const
     return values;
 }
 
-DataPlan::Values DataPlan::upgradeValues(int to, const QString &stamp) const
+DataPlan::Values DataPlan::upgradeValues(int to) const
 {
     Values values{{u"pgFrom"_s, QString::number(postgres())}, {u"pgTo"_s, QString::number(to)}};
     QString folder;
@@ -139,13 +173,13 @@ DataPlan::Values DataPlan::upgradeValues(int to, const QString &stamp) const
         static const QRegularExpression Numbers(uR"(\A[\d.]+)"_s);
         if (QString tag = m_seen.imageTags.value(databaseService()); tag.contains(Numbers))
             values.insert(u"dbTag"_s, tag.replace(Numbers, QString::number(to)));
-        folder = m_seen.mounted(databaseService(), postgres() < PostgresWithNewMount ? u"/var/lib/postgresql/data"_s
-                                                                                     : u"/var/lib/postgresql"_s);
+        values.insert(u"dbMount"_s, mountOf(postgres()));
+        folder = m_seen.mounted(databaseService(), mountOf(postgres()));
         folder = folder.isEmpty() ? QString(composeFolder + u"/volumes/db/var/lib/postgresql/data"_s) : folder;
     } else if (const Installation::Cluster *cluster = m_seen.ownCluster()) {
-        static const QRegularExpression EarlierStamp(uR"(_\d{8}T\d{6}Z\z)"_s);
+        static const QRegularExpression EarlierStamp(uR"((_rollcall)?_\d{8}T\d{6}Z\z)"_s);
         values.insert(u"pgCluster"_s, cluster->name);
-        values.insert(u"newCluster"_s, QString(cluster->name).remove(EarlierStamp) + u'_' + stamp);
+        values.insert(u"newCluster"_s, QString(cluster->name).remove(EarlierStamp) + u"_rollcall_"_s + stamp());
         folder = cluster->folder;
         values.insert(u"dbFolder"_s, folder);
     }
@@ -153,7 +187,7 @@ DataPlan::Values DataPlan::upgradeValues(int to, const QString &stamp) const
         return values;
     // Docker deletes a volume's folder with all that is in it.
     const QString parent = isInCompose && folder.endsWith(u"/_data") ? composeFolder : parentOf(folder);
-    const QString copy = u"%1/data-%2-%3"_s.arg(parent, QString::number(to), stamp);
+    const QString copy = u"%1/data-%2-rollcall-%3"_s.arg(parent, QString::number(to), stamp());
     values.insert({{u"dbFolder"_s, folder}, {u"dbParent"_s, parent}, {u"newDbFolder"_s, copy}});
     if (isInCompose && isWithin(copy, composeFolder)) // so that the project's folder can still be moved
         values.insert(u"newDbPath"_s, u'.' + copy.mid(composeFolder.size()));
@@ -189,8 +223,11 @@ QString DataPlan::obstacleOfUpgrade(int to) const
         return hasManager ? u"patroni"_s : u"replicas"_s;
     if (postgres() == 0 || to <= postgres())
         return postgres() == 0 ? u"unread"_s : u"not-newer"_s;
-    const bool movesMount = postgres() < PostgresWithNewMount && to >= PostgresWithNewMount;
-    return movesMount && !databaseService().isEmpty() ? u"mount"_s : QString();
+    if (databaseService().isEmpty())
+        return m_seen.hasDebianTools == false && databaseValues().contains(u"databaseOn"_s) ? u"not-debian"_s
+                                                                                            : QString();
+    const QString mount = plannedMount().isEmpty() ? mountOf(postgres()) : plannedMount();
+    return mount == mountOf(to) ? QString() : mount == OldMount ? u"mount"_s : u"new-mount"_s;
 }
 
 Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres, const Wording &wording) const
@@ -199,7 +236,7 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
     using enum PlanReason::Weight;
     const ProcedureKind &kind = made.stage.kind();
     Values &own = made.stage.values;
-    const int to = wantedPostgres.isEmpty() ? AdvisedPostgres : wantedPostgres.toInt();
+    const int to = wantedPostgres.isEmpty() ? advisedPostgres() : wantedPostgres.toInt();
     const auto refuse = [&](const QString &why) {
         const PlanReason reason{
             CannotCopy,
@@ -218,43 +255,95 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
     if (kind.isRestore() && own.value(u"backup"_s).contains(NoBackup))
         return refuse(u"no-backup"_s);
 
-    Values values = folderValues();
+    Values values = folderValues(m_node.install, m_seen);
     values.insert(databaseValues());
-    const QString stamp = m_state.utc.toUTC().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
-    values.insert(u"stamp"_s, stamp);
+    values.insert(u"stamp"_s, stamp());
     if (made.plan.from)
         values.insert(u"version"_s, made.plan.from->toString());
     if (kind.isDatabaseUpgrade())
-        values.insert(upgradeValues(to, stamp));
-    const bool isDump = own.value(u"backup"_s).endsWith(u".dump");
-    if (isDump)
-        values.insert({{u"dump"_s, own[u"backup"_s]}, {u"hasFiles"_s, u"no"_s}, {u"areFoldersSeen"_s, u"yes"_s}});
+        values.insert(upgradeValues(to));
+    if (kind.isRestore())
+        values.insert(restoreValues(own));
+    own.remove(m_node.name + u".configFolder"_s); // only of the installation's own
     values.insert(own);
     own = values;
 
-    const auto holdsBackup = [&own](const QString &name) {
-        return own.contains(name) && isWithin(own.value(u"backupFolder"_s), own[name]);
+    const auto isInCopiedFolder = [&own](const QString &path) {
+        return std::ranges::any_of(
+            u"configFolder dataFolder pluginFolder webPluginFolder"_s.split(u' '),
+            [&](const QString &name) { return own.contains(name) && isWithin(path, own[name]); });
     };
-    if (std::ranges::any_of(u"configFolder dataFolder pluginFolder webPluginFolder"_s.split(u' '), holdsBackup))
+    const bool restoresFiles = kind.isRestore() && !own.contains(u"dump"_s);
+    if (isInCopiedFolder(own.value(restoresFiles ? u"backup"_s : u"backupFolder"_s)))
         return refuse(u"within"_s);
-    const auto remark = [&made](const QString &what) {
-        made.plan.remarks.push_back({Extent, Remark, {{u"what"_s, what}}});
+    if (restoresFiles && m_state.file->nodes.size() == 1 && own.contains(u"configFile"_s) &&
+        parentOf(own[u"configFile"_s]) != own.value(u"configFolder"_s))
+        return refuse(u"shared-folder"_s);
+    addRemarks(made);
+    return {};
+}
+
+DataPlan::Values DataPlan::restoreValues(const Values &own) const
+{
+    const QString &written = m_state.file->database.name;
+    const QString name = own.value(u"dbName"_s, written.isEmpty() ? u"mattermost"_s : written);
+    const auto beside = [&](const QString &what) {
+        return u"rollcall_%1_%2_%3"_s.arg(what, stamp(), name).left(LongestDatabaseName);
     };
+    Values values{{u"restoredDb"_s, beside(u"restored"_s)},
+                  {u"replacedDb"_s, beside(u"before"_s)},
+                  {u"usesRedis"_s, yesIf(m_facts.value(u"CacheSettings.CacheType"_s) == u"redis")}};
+    if (const QString backup = own.value(u"backup"_s); backup.endsWith(u".dump"))
+        values.insert({{u"dump"_s, backup}, {u"hasFiles"_s, u"no"_s}, {u"areFoldersSeen"_s, u"yes"_s}});
+    return values;
+}
+
+void DataPlan::addRemarks(Preparation &made) const
+{
+    const ProcedureKind &kind = made.stage.kind();
+    const Values &own = made.stage.values;
+    const auto remark = [&made](const QString &what) {
+        made.plan.remarks.push_back({PlanReason::Kind::Extent, PlanReason::Weight::Remark, {{u"what"_s, what}}});
+    };
+    const bool hasUploads = own[u"hasUploads"_s] == u"yes";
+    const bool isDump = own.contains(u"dump"_s);
     if (kind.isBackup()) {
         remark(u"same-disk"_s);
-        remark(own[u"hasUploads"_s] == u"yes" ? u"backup"_s : u"backup-without-uploads"_s);
-        if (own.value(u"isDatabaseApart"_s) != u"no")
+        remark(hasUploads ? u"backup"_s : u"backup-without-uploads"_s);
+        if (!own.contains(u"databaseOn"_s))
             remark(u"two-hosts"_s);
     } else if (kind.isRestore()) {
         remark(isDump ? u"dump"_s : m_state.file->nodes.size() > 1 ? u"restore-cluster"_s : u"restore"_s);
+        if (!isDump && !hasUploads)
+            remark(u"store"_s);
+        if (m_facts.value(u"ElasticsearchSettings.EnableIndexing"_s) == u"true" ||
+            m_facts.value(u"BleveSettings.EnableIndexing"_s) == u"true")
+            remark(u"index"_s);
     } else {
         remark(u"all-databases"_s);
     }
-    if (kind.isRestore() && !isDump && own[u"hasUploads"_s] != u"yes")
-        remark(u"store"_s);
+    if (postgres() > 0 && !plannedMount().isEmpty() && plannedMount() != mountOf(postgres()))
+        addReason(made.plan, {PlanReason::Kind::Extent, PlanReason::Weight::Warning, {{u"what"_s, u"other-mount"_s}}});
     if (!own.contains(u"databaseOn"_s) && m_state.file->ssh.database.isEmpty() && !m_node.ssh.isEmpty())
         remark(u"no-login"_s);
-    return {};
+}
+
+void DataPlan::addBackupValues(ProcedureRequest &stage) const
+{
+    Values values{{u"stamp"_s, stamp()}};
+    if (!stage.from.isEmpty())
+        values.insert(u"version"_s, stage.from);
+    for (const TargetStatePtr &target : m_state.targets) { // any of them may come first
+        const TargetSettings &node = target->settings;
+        const HostFacts *host = node.isNode() ? m_answers.host(node.name) : nullptr;
+        const Values folders = host ? folderValues(node.install, host->installation) : Values();
+        for (const QString &name : {u"configFile"_s, u"configFolder"_s, u"pluginFolder"_s, u"webPluginFolder"_s}) {
+            if (folders.contains(name))
+                values.insert(node.name + u'.' + name, folders[name]);
+        }
+    }
+    values.insert(stage.values);
+    stage.values = values;
 }
 
 void DataPlan::offerDatabaseUpgrade(Plan &plan) const
@@ -264,7 +353,7 @@ void DataPlan::offerDatabaseUpgrade(Plan &plan) const
             reason.values.contains(u"seenIn"_s) || m_state.file->kubernetes)
             continue;
         const int least = reason.values.value(u"version"_s).section(u'.', 0, 0).toInt();
-        const int to = std::max(least, AdvisedPostgres);
+        const int to = std::max(least, advisedPostgres());
         if (postgres() >= least) // a minor version is an ordinary update
             continue;
         if (const QString why = obstacleOfUpgrade(to); why.isEmpty())

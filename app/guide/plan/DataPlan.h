@@ -18,6 +18,8 @@ public:
 
     /// Adds the values of the commands to the stage, and says what is left out. An error refuses the plan.
     Result<void> complete(Preparation &made, const QString &wantedPostgres, const Wording &wording) const;
+    /// For a procedure that begins with a backup of its own.
+    void addBackupValues(ProcedureRequest &stage) const;
     /// Makes the database's upgrade the first stage of a plan that needs a newer PostgreSQL, or says why it cannot be.
     void offerDatabaseUpgrade(Plan &plan) const;
 
@@ -28,14 +30,21 @@ private:
     /// The service of Compose that holds the database; empty if none does.
     QString databaseService() const;
     int postgres() const;
-    Values folderValues() const;
+    Values folderValues(const InstallSettings &install, const Installation &seen) const;
+    QString stamp() const;
+    /// Where the database's container would have its data after the next `up`; empty if that was not seen.
+    QString plannedMount() const;
+    int advisedPostgres() const;
+    void addRemarks(Preparation &made) const;
     Values databaseValues() const;
-    Values upgradeValues(int to, const QString &stamp) const;
+    Values restoreValues(const Values &own) const;
+    Values upgradeValues(int to) const;
     /// The word for PlanReason::Kind::CannotCopy; empty if nothing is in the way.
     QString obstacleOfSite() const;
     QString obstacleOfUpgrade(int to) const;
 
     const ClusterState &m_state;
+    const HostAnswers &m_answers;
     const ClusterFacts &m_facts;
     TargetSettings m_node; ///< the first, on whose host the files are read
     Installation m_seen;

@@ -53,6 +53,14 @@ const char *sentenceOfObstacle(const QString &word)
         {u"mount"_s,
          QT_TRANSLATE_NOOP(
              "Wording", "From 18 on, the image of PostgreSQL needs a different mount in the Compose file. Choose 17.")},
+        {u"new-mount"_s, QT_TRANSLATE_NOOP("Wording", "The Compose file has the mount for PostgreSQL 18 or later. "
+                                                      "Choose such a version.")},
+        {u"not-debian"_s,
+         QT_TRANSLATE_NOOP("Wording", "These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has "
+                                      "none. Follow Mattermost's page “Upgrade PostgreSQL” instead.")},
+        {u"shared-folder"_s,
+         QT_TRANSLATE_NOOP("Wording", "The configuration file shares its folder with other things, which a restore "
+                                      "would replace. Give it a folder of its own, or restore only database.dump.")},
         {u"no-backup"_s,
          QT_TRANSLATE_NOOP("Wording",
                            "Name the backup: a complete backup's folder on the host, or a file that ends in .dump.")},
@@ -92,6 +100,11 @@ const char *sentenceOfExtent(const QString &word)
         {u"restore-cluster"_s, QT_TRANSLATE_NOOP("Wording", "The database and the backup's uploads replace the current "
                                                             "ones. The nodes keep their configuration files.")},
         {u"store"_s, QT_TRANSLATE_NOOP("Wording", "Uploads in S3 or another object store stay as they are.")},
+        {u"index"_s, QT_TRANSLATE_NOOP("Wording", "The search index is not restored. Purge it and index again "
+                                                  "afterwards, in the System Console.")},
+        {u"other-mount"_s,
+         QT_TRANSLATE_NOOP("Wording", "The mount in the Compose file does not fit the running PostgreSQL. If its "
+                                      "container is made anew, it starts without your data.")},
         {u"no-login"_s,
          QT_TRANSLATE_NOOP("Wording", "Rollcall did not find the database on the server's host. To let it run the "
                                       "database's commands, set ssh.database in the cluster file.")},

@@ -373,6 +373,9 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     Result<void> safe = refusePendingMigration(made.plan, state);
     if (safe && choices.kind().copiesData() && rules.hasSteps(choices.procedure) && !state.file->kubernetes)
         safe = DataPlan(state, request.answers, input.facts).complete(made, choices.to, wording);
+    if ((choices.kind().isUpgrade() || choices.kind().change == ProcedureKind::Change::Members) &&
+        rules.hasSteps(u"backup"_s))
+        DataPlan(state, request.answers, input.facts).addBackupValues(made.stage);
     if (const Result<void> complete = safe ? completeStage(made.stage, state) : safe; !complete) {
         made.decision = Plan::Decision::Refuse;
         made.steps = std::make_shared<const Result<ProcedurePlan>>(complete.error());

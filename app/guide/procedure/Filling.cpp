@@ -7,6 +7,7 @@
 #include "cluster/Roles.h"
 #include "guide/procedure/FirstStart.h"
 #include "guide/procedure/PlanValues.h"
+#include "guide/procedure/ScriptFiles.h"
 #include "guide/procedure/Templates.h"
 
 #include <QRegularExpression>
@@ -450,7 +451,9 @@ private:
                 for (std::size_t i = 0; i < lines.size(); ++i) {
                     if (node != about.front() && !isOfNode(lines[i]))
                         continue;
-                    if (const QString run = filled(lines[i].run, each.isOptional, node); !run.isEmpty())
+                    const QString run =
+                        each.script.isEmpty() ? filled(lines[i].run, each.isOptional, node) : filledScript(each, node);
+                    if (!run.isEmpty())
                         byLine.insert({i, {hostOf(lines[i].on, node), run, text(each.title, nodes)}});
                 }
             }
@@ -468,9 +471,8 @@ private:
             return m_values->sourceFor(node);
         if (on.endsWith("Primary"_L1))
             return m_values->value(on, node);
-        if (const QString beside = m_request.values.value(u"databaseOn"_s);
-            on == "database"_L1 && m_nodes.order.contains(beside))
-            return beside;
+        if (on == "database"_L1)
+            return m_values->databaseHost();
         return on == "here"_L1 ? QString() : on;
     }
 
@@ -505,6 +507,21 @@ private:
             return {};
         }
         return filledCommand(run, [&](QStringView name) { return m_values->value(name.toString(), node); });
+    }
+
+    QString filledScript(const CommandTemplate &command, const QString &node)
+    {
+        const QString run = scriptCommand(command.script, [&](const QString &name) {
+            const QString form = m_values->withSnippets(command.given.value(name, u'{' + name + u'}'), node);
+            for (const QString &needed : placeholdersIn(form)) {
+                if (m_values->value(needed, node).isNull())
+                    fault("procedure.value", missingValue(needed, node));
+            }
+            return m_values->filledText(form, node);
+        });
+        if (run.isEmpty())
+            fault("procedure.install", u"%1 has no form for this installation"_s.arg(command.script));
+        return run;
     }
 
     QString placesOf(QStringList nodes) const

@@ -106,6 +106,26 @@ QString variablesOf(QStringList keys)
     return u"MM_(%1)(_[A-Z0-9_]*)?"_s.arg(keys.join(u'|'));
 }
 
+QString ofInstallation(const QString &name, const InstallSettings &install)
+{
+    if (name == "install"_L1)
+        return installationOf(install);
+    if (install.composeFiles.isEmpty())
+        return name == "siteFolder"_L1 || name == "filesFolder"_L1 ? install.path : QString();
+    const QString folder = install.composeFiles.front().section(u'/', 0, -2);
+    if (name == "composeFolder"_L1 || name == "siteFolder"_L1)
+        return folder;
+    if (name == "filesFolder"_L1)
+        return folder + u"/volumes/app/mattermost"_s;
+    if (name == "composeFiles"_L1)
+        return install.composeFiles.join(u':');
+    if (name == "composeProject"_L1)
+        return install.composeProject.isEmpty() ? u""_s : install.composeProject;
+    if (name == "envFile"_L1)
+        return install.composeEnvFile.isEmpty() ? QString(folder + u"/.env"_s) : install.composeEnvFile;
+    return {};
+}
+
 /// Whether a change of this setting can be seen from outside.
 bool isComparable(const QString &key, bool hasPeers)
 {
@@ -173,6 +193,14 @@ QString PlanValues::sourceFor(const QString &node) const
     return m_nodes.kept == node ? value(u"peer"_s, node, 0) : m_nodes.kept;
 }
 
+QString PlanValues::databaseHost() const
+{
+    if (const QString beside = m_request.values.value(u"databaseOn"_s); m_nodes.order.contains(beside))
+        return beside;
+    const QString &first = m_nodes.order.front();
+    return value(u"databaseIn"_s, first) == "compose"_L1 ? first : u"database"_s;
+}
+
 bool PlanValues::holds(const QMap<QString, QStringList> &when, const QString &node) const
 {
     for (auto it = when.begin(); it != when.end(); ++it) {
@@ -205,12 +233,12 @@ Result<void> PlanValues::checkDataValues() const
         QString form;
         QString what;
     };
-    // PostgreSQL cuts names at 63 characters, and the restored database's has 26 more.
     static const std::array rules{
         Rule{u"stamp"_s, uR"(\d{8}T\d{6}Z)"_s, u"a time"_s},
-        Rule{u"dbName"_s, uR"(\w[\w-]{0,36})"_s, u"a database's name of up to 37 letters, digits, _ and -"_s},
+        Rule{u"dbName"_s, uR"(\w[\w-]{0,62})"_s, u"a database's name of up to 63 letters, digits, _ and -"_s},
         Rule{u"pgFrom pgTo dbPort"_s, uR"(\d{1,5})"_s, u"a number"_s},
-        Rule{u"pgCluster newCluster dbTag dbService restoredDb replacedDb"_s, uR"(\w[\w.-]*)"_s, u"a plain name"_s},
+        Rule{u"pgCluster newCluster dbTag dbService restoredDb replacedDb copyContainer"_s, uR"(\w[\w.-]*)"_s,
+             u"a plain name"_s},
         Rule{u"newDbFolder newDbPath"_s, uR"(\.?(/[\w .@+-]+)+)"_s, u"a path of letters, digits and . _ - @ +"_s},
         Rule{u"backupFolder backup dataFolder"_s, uR"(/[^\p{C}]{1,300})"_s,
              u"the full path of a folder or file on the host"_s}};
@@ -327,13 +355,7 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
         return node.install.path;
     if (name == "parent"_L1)
         return node.install.path.section(u'/', 0, -2).isEmpty() ? u"/"_s : node.install.path.section(u'/', 0, -2);
-    if (name == "install"_L1)
-        return installationOf(node.install);
-    if (name == "configFolder"_L1 && node.install.composeFiles.isEmpty())
-        return filledText(u"{installPath}/config"_s, node.name);
-    if (name == "composeFolder"_L1)
-        return node.install.composeFiles.value(0).section(u'/', 0, -2);
-    return {};
+    return ofInstallation(name, node.install);
 }
 
 QString PlanValues::ofRequest(const QString &name, const QString &node) const
@@ -364,6 +386,8 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     }
     if (name == "databaseIn"_L1)
         return databaseServiceOf(m_file).isEmpty() ? u"host"_s : u"compose"_s;
+    if (name == "isDatabaseApart"_L1)
+        return answer(databaseHost() != m_nodes.order.front());
     if (name == "dbService"_L1)
         return known(databaseServiceOf(m_file));
     if (name == "hasProxy"_L1)

@@ -35,6 +35,8 @@ public:
     QString withMerge(QString command, const QString &node) const;
     /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.
     QString sourceFor(const QString &node) const;
+    /// The node on whose host the database is, or else `database`.
+    QString databaseHost() const;
     const Operations &proxy() const;
 
 private:

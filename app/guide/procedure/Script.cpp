@@ -55,12 +55,23 @@ QString chainable(const QString &command)
     return isPlain ? command : QString(u"( "_s + command + u" )"_s);
 }
 
+bool isWholeScript(const QString &command)
+{
+    return command.contains(u'\n');
+}
+
 QString chained(std::span<const ProcedureCommand> commands)
 {
     QStringList links;
-    for (const ProcedureCommand &command : commands)
-        links.append(commands.size() > 1 ? chainable(command.run) : command.run);
-    return brokenIntoLines(links.join(u" && "_s));
+    for (const ProcedureCommand &command : commands) {
+        QString link = command.run;
+        if (!isWholeScript(link))
+            link = brokenIntoLines(commands.size() > 1 ? chainable(link) : link);
+        if (&command != &commands.back()) // a here-document follows the line with its `&&`
+            link.insert(isWholeScript(command.run) ? link.indexOf(u'\n') : link.size(), " &&"_L1);
+        links << link;
+    }
+    return links.join(u'\n');
 }
 
 std::vector<HostScript> scriptsByHost(std::span<const ProcedureCommand> commands)
@@ -112,9 +123,7 @@ std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
 
 QStringList readableLines(const QString &command)
 {
-    // A line break within a value must not begin a line of its own.
-    return command.size() > 100 && !command.contains(u'\n') ? brokenIntoLines(command).split(u'\n')
-                                                            : QStringList{command};
+    return (command.size() > 100 && !isWholeScript(command) ? brokenIntoLines(command) : command).split(u'\n');
 }
 
 QStringList commandLines(const std::vector<ProcedureCommand> &commands)
@@ -125,7 +134,7 @@ QStringList commandLines(const std::vector<ProcedureCommand> &commands)
     for (const ProcedureCommand &command : commands) {
         if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
             lines.append(u"# "_s + title.english());
-        const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand;
+        const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand && !isWholeScript(command.run);
         QString prompt = command.host + u"$ "_s;
         for (const QString &line : isBroken ? readableLines(command.run) : QStringList{command.run})
             lines.append(isBroken && line.startsWith(u'\'') && lines.last().endsWith(u'\\')

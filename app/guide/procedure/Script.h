@@ -19,7 +19,8 @@ struct HostScript
 std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands);
 /// A long command in several lines, which mean the same to a shell.
 QStringList readableLines(const QString &command);
-/// For the terminal: `host$ command`, with titles as comments. Long commands take several lines.
+/// For the terminal: `host$ command`, with titles as comments. Long commands take several lines. A script
+/// stays one entry with its line breaks, because it could not be pasted if it were indented.
 QStringList commandLines(const std::vector<ProcedureCommand> &commands);
 
 } // namespace rollcall

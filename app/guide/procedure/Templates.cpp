@@ -5,6 +5,7 @@
 #include "base/JsonReading.h"
 #include "cluster/Operations.h"
 #include "guide/procedure/BookFiles.h"
+#include "guide/procedure/ScriptFiles.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -171,6 +172,7 @@ public:
                 object.fault("product", u"expected a product"_s);
             readValues(object);
             readSnippets(object);
+            readOperations(object);
             readSettings(object);
             readSteps(object);
             readProcedures(object);
@@ -254,6 +256,33 @@ private:
         return conditions;
     }
 
+    void readOperations(Object &object)
+    {
+        const QJsonObject operations = object.value("operations").toObject();
+        std::map<QString, std::vector<CommandTemplate>> read; // within these, `do` is still the service's own
+        for (const QString &name : operations.keys()) {
+            Object each(m_reader, operations[name], object.at("operations") + u'.' + name);
+            read.emplace(name, readCommands(each, "commands"));
+        }
+        m_operations = std::move(read);
+    }
+
+    void readShell(Object &object, CommandTemplate &command)
+    {
+        command.on = object.text("on", true);
+        if (!QStringList{u"node"_s, u"source"_s, u"proxy"_s, u"database"_s, u"oldPrimary"_s, u"newPrimary"_s, u"here"_s}
+                 .contains(command.on))
+            object.fault("on", u"expected node, source, proxy, database, oldPrimary, newPrimary or here"_s);
+        command.script = object.text("script");
+        if (command.script.isEmpty())
+            command.run = templateText(object, "run", true);
+        else if (!isScriptFile(command.script))
+            object.fault("script", u"there is no such file"_s);
+        const QJsonObject given = object.value("with").toObject();
+        for (auto it = given.begin(); it != given.end(); ++it)
+            command.given.insert(it.key(), checked(object, "with", it->toString(u""_s)));
+    }
+
     std::vector<CommandTemplate> readCommands(Object &object, const char *key)
     {
         std::vector<CommandTemplate> commands;
@@ -263,20 +292,22 @@ private:
             CommandTemplate command;
             command.title = templateText(each, "title");
             command.operation = each.text("do");
-            if (command.operation.isEmpty()) {
-                command.on = each.text("on", true);
-                if (!QStringList{u"node"_s, u"source"_s, u"proxy"_s, u"database"_s, u"oldPrimary"_s, u"newPrimary"_s,
-                                 u"here"_s}
-                         .contains(command.on))
-                    each.fault("on", u"expected node, source, proxy, database, oldPrimary, newPrimary or here"_s);
-                command.run = templateText(each, "run", true);
-            } else if (!isKnownOperation(command.operation)) {
+            const auto own = m_operations.find(command.operation);
+            if (command.operation.isEmpty())
+                readShell(each, command);
+            else if (own == m_operations.end() && !isKnownOperation(command.operation))
                 each.fault("do", u"no service or proxy has this operation"_s);
-            }
             command.each = each.word("each", Scopes, std::optional(Scope::Own));
             command.isOptional = each.flag("optional");
             command.when = readWhen(each);
-            commands.push_back(std::move(command));
+            if (own == m_operations.end())
+                commands.push_back(std::move(command));
+            else
+                std::ranges::transform(own->second, std::back_inserter(commands), [&command](CommandTemplate part) {
+                    part.title = part.title.isEmpty() ? command.title : part.title;
+                    part.when.insert(command.when);
+                    return part;
+                });
         }
         return commands;
     }
@@ -430,6 +461,7 @@ private:
 
     Reader m_reader;
     Book m_book;
+    std::map<QString, std::vector<CommandTemplate>> m_operations; ///< the book's own, which come first
 };
 
 } // namespace
@@ -460,10 +492,12 @@ QStringList placeholdersIn(const QString &text)
 
 const QStringList &nodePlaceholders()
 {
-    static const QStringList names{
-        u"node"_s,    u"host"_s,        u"ip"_s,       u"ipPattern"_s,       u"port"_s,    u"url"_s,
-        u"service"_s, u"installPath"_s, u"parent"_s,   u"install"_s,         u"lowPort"_s, u"sourcePath"_s,
-        u"server"_s,  u"proxyName"_s,   u"upstream"_s, u"upstreamPattern"_s, u"compose"_s, u"composeFolder"_s};
+    static const QStringList names{u"node"_s,    u"host"_s,          u"ip"_s,           u"ipPattern"_s,
+                                   u"port"_s,    u"url"_s,           u"service"_s,      u"installPath"_s,
+                                   u"parent"_s,  u"install"_s,       u"lowPort"_s,      u"sourcePath"_s,
+                                   u"server"_s,  u"proxyName"_s,     u"upstream"_s,     u"upstreamPattern"_s,
+                                   u"compose"_s, u"composeFolder"_s, u"composeFiles"_s, u"composeProject"_s,
+                                   u"envFile"_s, u"siteFolder"_s,    u"filesFolder"_s};
     return names;
 }
 
@@ -471,14 +505,15 @@ const QStringList &ownPlaceholders()
 {
     static const QStringList names =
         nodePlaceholders() +
-        QStringList{u"nodes"_s,         u"others"_s,      u"serving"_s,    u"from"_s,           u"to"_s,
-                    u"keys"_s,          u"key"_s,         u"cluster"_s,    u"peer"_s,           u"configIn"_s,
-                    u"publicUrl"_s,     u"isHashed"_s,    u"product"_s,    u"places"_s,         u"hasProxy"_s,
-                    u"hasStatistics"_s, u"hasChecksum"_s, u"isFirst"_s,    u"role"_s,           u"servesUsers"_s,
-                    u"hasPeer"_s,       u"isAlone"_s,     u"stopsProxy"_s, u"hasOwnWork"_s,     u"kubectl"_s,
-                    u"asRoot"_s,        u"databaseIn"_s,  u"procedure"_s,  u"variables"_s,      u"strategy"_s,
-                    u"isEdited"_s,      u"isRepair"_s,    u"mendsNode"_s,  u"source"_s,         u"namedSettings"_s,
-                    u"ownSettings"_s,   u"configFile"_s,  u"sourceFile"_s, u"seeksVariables"_s, u"rehashesPasswords"_s};
+        QStringList{u"nodes"_s,          u"others"_s,      u"serving"_s,    u"from"_s,           u"to"_s,
+                    u"keys"_s,           u"key"_s,         u"cluster"_s,    u"peer"_s,           u"configIn"_s,
+                    u"publicUrl"_s,      u"isHashed"_s,    u"product"_s,    u"places"_s,         u"hasProxy"_s,
+                    u"hasStatistics"_s,  u"hasChecksum"_s, u"isFirst"_s,    u"role"_s,           u"servesUsers"_s,
+                    u"hasPeer"_s,        u"isAlone"_s,     u"stopsProxy"_s, u"hasOwnWork"_s,     u"kubectl"_s,
+                    u"asRoot"_s,         u"databaseIn"_s,  u"procedure"_s,  u"variables"_s,      u"strategy"_s,
+                    u"isEdited"_s,       u"isRepair"_s,    u"mendsNode"_s,  u"source"_s,         u"namedSettings"_s,
+                    u"ownSettings"_s,    u"configFile"_s,  u"sourceFile"_s, u"seeksVariables"_s, u"rehashesPasswords"_s,
+                    u"isDatabaseApart"_s};
     return names;
 }
 

@@ -28,6 +28,8 @@ struct CommandTemplate
 {
     QString on; ///< `node`, `source` (a server that has the configuration), `proxy`, `database`, `here`
     QString run;
+    QString script;               ///< instead of `run`: a file; see scriptCommand()
+    QMap<QString, QString> given; ///< values of that script alone
     QString title;
     QString operation;               ///< instead of those two: `service.stop`, `proxy.drain`; see Operations
     Scope each = Scope::Own;         ///< once for each of them, where it names something of a node
@@ -110,7 +112,7 @@ struct ProcedureTemplate
     std::vector<Part> parts;
 };
 
-/// One form of a piece of shell that several commands share.
+/// One form of a piece of shell, or of a script's value, that several commands share.
 struct Snippet
 {
     QMap<QString, QStringList> when;

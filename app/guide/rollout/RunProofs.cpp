@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/RunProofs.h"
 
+#include "guide/gates/DataProofs.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/Statements.h"
 
 namespace rollcall {
 
@@ -30,10 +32,9 @@ QLatin1StringView sourceOf(ProofKind proof)
         return "version"_L1;
     case ProofKind::Losses:
         return "Not in the backup"_L1;
-    case ProofKind::Output:
+    default:
         return ""_L1;
     }
-    return {};
 }
 
 /// Whether the command echoes a line that the proof expects.
@@ -71,10 +72,12 @@ void proveByOutput(Rollout &rollout, const QDateTime &utc)
     for (const Gate &gate : step.exit) {
         const bool isEchoed =
             std::ranges::any_of(step.commands, [&gate](const auto &each) { return echoesFor(each, gate); });
+        const bool isOfAll = gate.kind == GateKind::Proved && isOfFigures(gate.proof);
         for (const auto &[index, run] : done) {
-            if (isEchoed && echoesFor(step.commands[index], gate))
+            if (isOfAll || (isEchoed && echoesFor(step.commands[index], gate)))
                 outputs[gate.id] += run->output + u'\n';
-            if (isEchoed || gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
+            if (isOfAll || isEchoed || gate.kind != GateKind::Proved ||
+                !step.commands[index].run.contains(sourceOf(gate.proof)))
                 continue;
             outputs[gate.id] = run->output;
             if (!judgeProof(gate.proof, run->output, gate.expected, utc).isGood)
@@ -106,6 +109,17 @@ std::map<std::size_t, const CommandRun *> successesOf(const RolloutState &state)
             found.emplace(run.command, &run);
     }
     return found;
+}
+
+std::vector<GuideText> provenResults(const RolloutState &state)
+{
+    using enum ProofKind;
+    std::vector<GuideText> results;
+    for (const ProofKind kind : {SavedUploads, RestoredUploads, DatabaseCopy, Connection}) {
+        if (GuideText evidence = provenBy(state, kind); !evidence.isEmpty())
+            results.push_back(std::move(evidence));
+    }
+    return results;
 }
 
 void judgeRuns(Rollout &rollout, const QDateTime &utc)

@@ -1,0 +1,26 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+# Keeps the service from starting, also after a reboot. It can be run again.
+service='{service}'
+units='{unitFolder}'
+set -eu
+. ./hold.sh
+hold=$units/${service%.service}.service.d/rollcall-hold.conf
+if [ ! -e "$hold" ]; then
+  on_release unit <<END
+rm -f '$units'/*.service.d/rollcall-hold.conf
+systemctl daemon-reload
+END
+  install -d -m 755 "${hold%/*}"
+  cat >"$hold.new" <<END
+[Service]
+Restart=no
+ExecStartPre=
+ExecStartPre=/bin/sh -c 'echo "Rollcall is changing this site, and a start now could lose data."'
+ExecStartPre=/bin/sh -c 'echo "To start it anyway, first run: sudo sh $state/release"; exit 1'
+END
+  mv "$hold.new" "$hold"
+  sync "$hold" "${hold%/*}"
+fi
+systemctl daemon-reload

@@ -1,0 +1,29 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+# Refuses a backup from a newer Mattermost, and gives other roles the rights that they have now.
+# It can be run again.
+database='{dbName}'
+restored='{restoredDb}'
+set -eu
+. ./fail.sh
+# shellcheck source=postgres.host.sh
+. './postgres.{databaseIn}.sh'
+connect
+last_migration() { sql -d "$1" -c 'SELECT max(version) FROM db_migrations' 2>/dev/null || true; }
+own=$(last_migration "$database")
+saved=$(last_migration "$restored")
+[ -z "$own" ] || [ "${saved:-0}" -le "$own" ] ||
+  fail 'The backup is from a newer version of Mattermost. Upgrade this one first.'
+grants=$(sql -d "$database" -v restored="$restored" <<'END'
+SELECT format('SELECT %L WHERE to_regclass(%L) IS NOT NULL \gexec',
+    format('GRANT %s ON %s TO %s', privilege_type, oid::regclass, grantee::regrole), oid::regclass)
+  FROM pg_class, aclexplode(relacl) WHERE oid >= 16384 AND grantee NOT IN (0, relowner);
+SELECT format('REVOKE ALL ON DATABASE %I FROM PUBLIC;', :'restored')
+  FROM pg_database WHERE datname = current_database() AND datacl IS NOT NULL;
+SELECT format('GRANT %s ON DATABASE %I TO %s;', privilege_type, :'restored',
+    CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+  FROM pg_database, aclexplode(datacl) WHERE datname = current_database();
+END
+)
+printf '%s\n' "$grants" | sql -d "$restored"

@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+# Moves the old program aside, and the new one in. It only renames, and can be run again.
+set -eu
+. ./fail.sh
+. ./program.sh
+[ -s "$stage/new/.names" ] || fail "The new program is not in $stage."
+if [ ! -d "$stage/old" ]; then
+  install -d -m 755 "$stage/old.part" "$stage/old.part/client"
+  move_out old.part
+  mv -T "$stage/old.part" "$stage/old"
+fi
+move_in new
+if selinuxenabled 2>/dev/null; then restorecon -RF "$install/bin"; fi
+show_version
