@@ -24,9 +24,11 @@ class CommandBench
 public:
     explicit CommandBench(const QString &parent = QDir::tempPath()) : m_root(parent + u"/commands-XXXXXX"_s)
     {
-        for (const char *name : {"bin", "down", "opt"})
+        for (const char *name : {"bin", "down", "mirror", "opt"})
             EXPECT_TRUE(QDir(m_root.path()).mkdir(QString::fromLatin1(name)));
         program(u"sudo"_s, "[ \"$1\" = -u ] && shift 2\nexec \"$@\"\n");
+        program(u"runuser"_s, "shift 3\nexec \"$@\"\n");
+        program(u"wget"_s, "cp \"$ROOT/mirror/${1##*/}\" \"$3\"\n");
         program(u"systemctl"_s, "echo \"systemctl $*\" >>\"$ROOT/services\"\n");
         program(u"nginx"_s, "exec /usr/sbin/nginx -p \"$ROOT\" -c \"$ROOT/nginx.conf\" -g \"pid $ROOT/pid; error_log "
                             "stderr;\" \"$@\"\n");
@@ -42,9 +44,9 @@ public:
         m_request.procedure = u"upgrade"_s;
         m_request.from = u"10.11.2"_s;
         m_request.to = u"10.12.0"_s;
-        m_request.values = {{u"user"_s, QString::number(::geteuid())},
-                            {u"group"_s, QString::number(::getegid())},
-                            {u"download"_s, path(u"down"_s)},
+        m_request.values = {{u"user"_s, QString::number(::geteuid())}, {u"group"_s, QString::number(::getegid())},
+                            {u"download"_s, path(u"down"_s)},          {u"stateFolder"_s, path(u"state"_s)},
+                            {u"unitFolder"_s, path(u"units"_s)},       {u"backupFolder"_s, path(u"backups"_s)},
                             {u"site"_s, path(u"site.conf"_s)}};
     }
 
@@ -102,6 +104,10 @@ public:
     /// What it printed; the test fails where the command does.
     QString run(const QString &command) const
     {
+        for (const QString &own : {u"/var/lib/rollcall"_s, u"/var/backups"_s, u"'/etc/systemd"_s}) {
+            if (command.contains(own))
+                qFatal("This would change the machine that runs the tests: %s", qPrintable(command));
+        }
         QProcess bash;
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"PATH"_s, path(u"bin"_s) + u':' + environment.value(u"PATH"_s));
@@ -121,7 +127,7 @@ public:
     {
         QString output;
         for (const ProcedureCommand &command : commands) {
-            if (command.host == host && !command.run.contains(u"wget "))
+            if (command.host == host && !command.run.contains(u"gpgv "))
                 output += run(command.run);
         }
         return output;
@@ -142,7 +148,7 @@ public:
         write(u"release/mattermost/logs/.keep"_s, "");
         write(u"release/mattermost/NOTICE.txt"_s, "new");
         run(u"chmod +x release/mattermost/bin/mattermost && tar -C release -czf "
-            "down/mattermost-10.12.0-linux-amd64.tar.gz mattermost"_s);
+            "mirror/mattermost-10.12.0-linux-amd64.tar.gz mattermost"_s);
     }
     void install() const
     {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a person is shown is run here, below a folder of its own: the commands of an upgrade and their way back, and
 // those that change the proxy's configuration, judged by a real nginx.
+#include "guide/procedure/Script.h"
 #include "support/CommandBench.h"
 
 #include <QJsonDocument>
@@ -42,7 +43,7 @@ TEST_F(CommandsTest, AnUpgradeReplacesTheSoftwareAndNothingElse)
 
     // With the checksum known it is checked, too.
     packRelease();
-    const QString sum = run(u"sha256sum < down/mattermost-10.12.0-linux-amd64.tar.gz"_s).left(64);
+    const QString sum = run(u"sha256sum < mirror/mattermost-10.12.0-linux-amd64.tar.gz"_s).left(64);
     m_request.values.insert(u"sha256"_s, sum);
     const QString checked = run(plan().step(u"all.prepare"_s)->commands, u"app2"_s);
     EXPECT_TRUE(judgeProof(ProofKind::Checksum, checked, {}, {}).isGood) << checked.toStdString();
@@ -56,8 +57,9 @@ TEST_F(CommandsTest, WhileUsersAreCutOffNothingIsCopiedOrDeleted)
     install();
     const ProcedurePlan upgrade = plan();
     run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s);
-    for (const QString &slow : {u"cp"_s, u"tar"_s, u"rm"_s, u"chown"_s})
+    for (const QString &slow : {u"cp"_s, u"tar"_s, u"chown"_s})
         program(slow, "exit 1\n");
+    program(u"rm"_s, "case $* in *opt/*) exit 1 ;; esac\nexec /bin/rm \"$@\"\n");
     const QString inodes = run(u"cd 'opt/matter most' && stat -c %i bin client/root.html config client/plugins"_s);
     for (const QString &step : {u"app1.stop"_s, u"app1.replace"_s, u"app1.replace"_s, u"app1.start"_s})
         run(upgrade.step(step)->commands, u"app1"_s);
@@ -82,6 +84,50 @@ TEST_F(CommandsTest, NothingIsMovedUnlessTheNewVersionIsReady)
     run(upgrade.step(u"app1.replace"_s)->back.commands, u"app1"_s);
     run(upgrade.step(u"all.prepare"_s)->back.commands, u"app1"_s);
     EXPECT_EQ(tree(u"opt/matter most"_s), before);
+}
+
+TEST_F(CommandsTest, ARollbackDeletesOnlyWhatTheRunMade)
+{
+    packRelease();
+    install();
+    const QStringList others{u"opt/matter most-trial/data/upload"_s, u"down/mattermost-upgrade/note"_s,
+                             u"down/mattermost-10.12.0-linux-amd64.tar.gz"_s};
+    for (const QString &name : others)
+        write(name, "not ours");
+    const ProcedurePlan upgrade = plan();
+    run(upgrade.step(u"all.prepare"_s)->commands, u"app1"_s);
+    run(upgrade.step(u"all.prepare"_s)->back.commands, u"app1"_s);
+    run(upgrade.step(u"tidy"_s)->commands, u"app1"_s);
+    for (const QString &name : others)
+        EXPECT_EQ(content(name), "not ours");
+}
+
+TEST_F(CommandsTest, TheStopIsHeldFromTheSwitchToTheStart)
+{
+    packRelease();
+    install();
+    const ProcedurePlan upgrade = plan();
+    for (const QString &step : {u"all.prepare"_s, u"app1.replace"_s})
+        run(upgrade.step(step)->commands, u"app1"_s);
+    EXPECT_TRUE(content(u"units/mattermost.service.d/rollcall-hold.conf"_s)
+                    .contains("sudo sh " + path(u"state/release"_s).toUtf8()));
+    EXPECT_TRUE(content(u"services"_s).endsWith("systemctl daemon-reload\nsystemctl stop mattermost\n"));
+    run(upgrade.step(u"app1.start"_s)->commands, u"app1"_s);
+    EXPECT_TRUE(tree(u"units"_s).isEmpty());
+    EXPECT_EQ(tree(u"state"_s).keys(), QStringList{u"kept"_s});
+}
+
+TEST_F(CommandsTest, TheTagIsSetInEverySpellingThatComposeReads)
+{
+    m_file.install = {.kind = InstallSettings::Kind::Docker, .composeFiles = {path(u"opt/compose.yml"_s)}};
+    program(u"docker"_s, "echo mattermost:10.12.0\n");
+    for (const QByteArray start : {"MATTERMOST_IMAGE_TAG=", "export MATTERMOST_IMAGE_TAG=", " MATTERMOST_IMAGE_TAG = ",
+                                   "\xEF\xBB\xBFMATTERMOST_IMAGE_TAG="}) {
+        write(u"opt/.env"_s, start + "10.11.2 # pinned\r\n#MATTERMOST_IMAGE_TAG=9\n");
+        for (const QString &step : {u"all.prepare"_s, u"app1.replace"_s})
+            run(plan().step(step)->commands, u"app1"_s);
+        EXPECT_EQ(content(u"opt/.env"_s), start + "10.12.0 # pinned\r\n#MATTERMOST_IMAGE_TAG=9\n");
+    }
 }
 
 TEST_F(CommandsTest, ASecondUpgradeFindsWhatTheFirstLeft)
@@ -112,7 +158,7 @@ TEST_F(CommandsTest, ARollbackBringsBackNothingThatUsersDeleted)
     install();
     run(u"cd 'opt/matter most' && rm data && mkdir data && echo x | tee data/gone config/gone.crt && chmod 700 config"_s);
     const ProcedurePlan upgrade = plan();
-    for (const QString &step : {u"backup"_s, u"all.prepare"_s, u"app1.replace"_s})
+    for (const QString &step : {u"all.prepare"_s, u"app1.replace"_s})
         run(upgrade.step(step)->commands, u"app1"_s);
     run(u"cd 'opt/matter most' && rm -r data/gone config/gone.crt plugins/jitsi client/plugins/jitsi logs/* tls/*"_s);
     for (const QString &step : {u"app1.start"_s, u"app1.replace"_s, u"all.prepare"_s})
@@ -127,21 +173,27 @@ TEST_F(CommandsTest, ARollbackBringsBackNothingThatUsersDeleted)
 TEST_F(CommandsTest, ASecondAttemptReplacesNoBackup)
 {
     install();
+    program(u"psql"_s, "echo 1\n");
     program(u"pg_dump"_s, "cat \"$ROOT/database\" && test ! -e \"$ROOT/fails\"\n");
-    program(u"pg_restore"_s, "for dump; do :; done\nsed 's/$/ dbname:/' \"$dump\"\n");
-    const ProcedureStep backup = *plan().step(u"backup"_s);
-    for (const QByteArray state : {"old", "new"}) {
+    program(u"pg_restore"_s, "sed 's/$/ dbname:/'\n");
+    m_request.values.insert(u"databaseOn"_s, u"app1"_s);
+    const auto backUp = [this](const QString &stamp, const QByteArray &state) {
         write(u"database"_s, state + " schema\n");
         write(u"opt/matter most/config/config.json"_s, state);
-        EXPECT_TRUE(run(backup.commands, u"database"_s).startsWith(QString::fromLatin1(state)));
-        run(backup.commands, u"app1"_s);
-    }
-    write(u"fails"_s, {});
+        m_request.values.insert(u"stamp"_s, stamp);
+        run(scriptsOf(plan().step(u"backup"_s)->commands).at(0).run);
+    };
+    backUp(u"1"_s, "old");
+    backUp(u"2"_s, "new");
     m_mayFail = true;
-    run(backup.commands.front().run);
-    EXPECT_EQ(run(u"cat mattermost-10.11.2* | sort"_s), u"new schema\nold schema\n"_s);
-    EXPECT_EQ(run(u"ls mattermost-10.11.2* | grep -cvE -- '-20[0-9]{6}T[0-9]{6}Z[.]dump'"_s), u"0\n"_s);
-    EXPECT_EQ(run(u"cat opt/*-config-10.11.2/config.json opt/*-config-10.11.2.*/config.json"_s), u"newold"_s);
+    backUp(u"2"_s, "same time");
+    write(u"fails"_s, {});
+    backUp(u"3"_s, "failing");
+    EXPECT_EQ(run(u"cat backups/*/database.dump"_s), u"old schema\nnew schema\n"_s);
+    EXPECT_EQ(run(u"for a in backups/*/config.tar; do tar -xOf $a ./config.json | head -c 3; done"_s), u"oldnew"_s);
+    EXPECT_EQ(run(u"cd backups/mattermost-1 && sha256sum -c --quiet SHA256SUMS && echo *"_s),
+              u"SHA256SUMS client-plugins.tar config.tar database.dump manifest plugins.tar\n"_s);
+    EXPECT_FALSE(QFileInfo(path(u"opt/matter most/.rollcall-backup"_s)).isSymLink()) << "it is no full backup";
 
     m_mayFail = false;
     m_request.procedure = u"config-change"_s;

@@ -71,18 +71,19 @@ TEST(DataPlan, ABackupTakesTheFoldersThatWereSeen)
 {
     const ProcedureRequest backup{.procedure = u"backup"_s};
     const DataSite compose(backup, InCompose);
-    EXPECT_THAT(compose.commands(), AllOf(HasSubstr("config=/srv/chat/config "), HasSubstr("data=/mnt/uploads"),
-                                          HasSubstr("ps -q db |"), Not(HasSubstr("database$"))));
+    EXPECT_THAT(compose.commands(), AllOf(HasSubstr("config='/srv/chat/config'"), HasSubstr("uploads='/mnt/uploads'"),
+                                          HasSubstr("db_service='db'"), Not(HasSubstr("database$"))));
     EXPECT_FALSE(compose.made.steps->value().step(u"confirm-folders"_s));
     EXPECT_FALSE(compose.made.steps->value().hasDowntime());
-    EXPECT_THAT(DataSite(backup, OnDebian + u"Site.dataFolder=/mnt/files"_s).commands(), HasSubstr("data=/mnt/files;"));
+    EXPECT_THAT(DataSite(backup, OnDebian + u"Site.dataFolder=/mnt/files"_s).commands(),
+                HasSubstr("uploads='/mnt/files'"));
 
     const DataSite unread(backup, {});
     EXPECT_TRUE(unread.made.steps->value().step(u"confirm-folders"_s));
     EXPECT_THAT(unread.said(), AllOf(HasSubstr("same disk"), HasSubstr("stays on the database's host")));
 
     const DataSite s3(backup, u"Site.store=amazons3\n"_s + OnDebian);
-    EXPECT_THAT(s3.commands(), Not(HasSubstr("mattermost/data")));
+    EXPECT_THAT(s3.commands(), AllOf(HasSubstr("parts='config plugins client-plugins'"), Not(HasSubstr("fileinfo"))));
     EXPECT_THAT(s3.said(), HasSubstr("are not in this backup"));
 }
 
@@ -93,7 +94,7 @@ TEST(DataPlan, RefusesWhatWouldNotBeSafeInACommand)
     };
     EXPECT_THAT(into(u"/opt/mattermost/data/../data/old/"_s).said(), HasSubstr("inside a folder that it copies"));
     EXPECT_THAT(into(u"backups"_s).said(), HasSubstr("not the full path"));
-    EXPECT_THAT(into(u"/mnt/it's here"_s).commands(), HasSubstr(R"('/mnt/it'\''s here')"));
+    EXPECT_THAT(into(u"/mnt/it's here"_s).commands(), HasSubstr(R"(backup='/mnt/it'\''s here/)"));
     EXPECT_THAT(DataSite(restoreOf({}), OnDebian).said(), HasSubstr("Name the backup"));
     EXPECT_THAT(DataSite(restoreOf(u"/b/a.dump.gz"_s), OnDebian).said(), HasSubstr("ends in .dump"));
     ProcedureRequest forged = restoreOf(u"/b"_s);
@@ -111,15 +112,14 @@ TEST(DataPlan, AsksAboutADatabaseThatItCouldNotRead)
     EXPECT_THAT(site.commands(), Not(HasSubstr("database$")));
     const DataSite upgrade({.procedure = u"upgrade-with-downtime"_s, .to = u"10.11.3"_s},
                            clusters + u"Site.database=localhost|mattermost|5544\nSite.postgres=15.8|900"_s);
-    EXPECT_THAT(upgrade.commands(),
-                AllOf(HasSubstr("env PGPORT=5544 pg_dump"), HasSubstr("PGPORT=5544 pg_restore -l")));
+    EXPECT_THAT(upgrade.commands(), HasSubstr("place='5544'"));
 }
 
 TEST(DataPlan, ADumpRestoresOnlyTheDatabase)
 {
     const DataSite site(restoreOf(u"/home/a/mattermost-10.11.2.dump"_s), OnDebian);
     EXPECT_THAT(site.commands(),
-                AllOf(HasSubstr("</home/a/mattermost-10.11.2.dump"), Not(HasSubstr("/opt/mattermost"))));
+                AllOf(HasSubstr("dump='/home/a/mattermost-10.11.2.dump'"), Not(HasSubstr("/opt/mattermost"))));
     EXPECT_THAT(site.said(), HasSubstr("Only the database is restored"));
 }
 
@@ -127,14 +127,13 @@ TEST(DataPlan, TheNewDatabaseLiesBesideTheOldOne)
 {
     const ProcedureRequest upgrade{.procedure = u"upgrade-database"_s};
     EXPECT_THAT(DataSite(upgrade, InCompose).commands(),
-                AllOf(HasSubstr("$a POSTGRES_IMAGE_TAG=17-bookworm"),
-                      HasSubstr("$a POSTGRES_DATA_PATH=./volumes/db/data-17-2")));
+                AllOf(HasSubstr("tag='17-bookworm'"), HasSubstr("path='./volumes/db/data-17-rollcall-2")));
     EXPECT_THAT(DataSite(upgrade, QString(InCompose).replace(u"/srv/chat/volumes/db/data"_s,
                                                              u"/var/lib/docker/volumes/db/_data"_s))
                     .commands(),
-                HasSubstr("$a POSTGRES_DATA_PATH=./data-17-2"));
+                HasSubstr("path='./data-17-rollcall-2"));
     EXPECT_THAT(DataSite(upgrade, QString(OnDebian).replace(u"/var/lib/postgresql/13/main"_s, u"/ssd/pg"_s)).commands(),
-                HasSubstr(" 13 main /ssd/data-17-2"));
+                HasSubstr("new_folder='/ssd/data-17-rollcall-2"));
 }
 
 TEST(DataPlan, SaysWhyADatabaseCannotBeUpgraded)

@@ -60,7 +60,7 @@ ProcedureRequest request(const QString &procedure, const QString &strategy = {})
 /// Everything that a shell is to run, for all ways of installation and all proxies.
 void expectWhole(const ProcedurePlan &plan, QStringList &commands)
 {
-    static const QRegularExpression left(u"\\{[A-Za-z][A-Za-z0-9]*\\}"_s);
+    static const QRegularExpression left(u"(?<!\\$)\\{[A-Za-z][A-Za-z0-9]*\\}"_s);
     std::set<QString> ids;
     QStringList steps;
     for (const ProcedureStep &step : plan.steps) {

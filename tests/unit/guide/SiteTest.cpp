@@ -161,7 +161,7 @@ TEST(Site, AFactBeatsADefault)
         u"10.11.2"_s, u"10.11.3"_s,
         QString(Tarball).replace(u"x86_64"_s, u"aarch64"_s).replace(u"|mattermost|mattermost|"_s, u"|chat|www|"_s) +
             u"Site.database=localhost|talk|5432\nSite.postgres=15.8 (Debian 15.8-1)|900\nSite.home=100"_s);
-    EXPECT_THAT(site.commands(), AllOf(HasSubstr("linux-arm64"), HasSubstr("chat:www"), HasSubstr("pg_dump -Fc talk"),
+    EXPECT_THAT(site.commands(), AllOf(HasSubstr("linux-arm64"), HasSubstr("user='chat'"), HasSubstr("database='talk'"),
                                        Not(HasSubstr("database$"))));
     EXPECT_THAT(site.said(PlanReason::Kind::LittleRoom), HasSubstr("the database has 900 MB, and 100 MB are free"));
     EXPECT_EQ(site.said(PlanReason::Kind::InstallationUnread), "");
@@ -177,12 +177,12 @@ TEST(Site, WhatIsUnknownIsSaidOnceAndCheckedByAStep)
 {
     const Planned site(u"10.11.2"_s, u"11.7.9"_s);
     EXPECT_THAT(site.said(PlanReason::Kind::InstallationUnread), HasSubstr("has not read the installation on app1"));
-    EXPECT_THAT(site.commands(), HasSubstr("systemctl cat mattermost"));
+    EXPECT_THAT(site.commands(), HasSubstr("systemctl cat \"$service\""));
     const Gate &first = site.steps().steps.front().exit.front();
     EXPECT_EQ(first.proof, ProofKind::PostgresVersion);
     EXPECT_EQ(first.expected, u"14");
     EXPECT_THAT(Planned(u"10.11.2"_s, u"11.7.9"_s, u"Site.postgres=15.8"_s).commands(),
-                Not(HasSubstr("server_version")));
+                Not(HasSubstr("SHOW server_version")));
 }
 
 TEST(Site, TheSystemIsJudgedAndNotAskedAbout)

@@ -51,8 +51,8 @@ TEST(SiteValues, ComeFromTheClusterFile)
     EXPECT_THAT(
         textForSite(R"("install": {"user": "mm", "arch": "arm64", "config": "database"}, "database": {"name": "db"})",
                     {.procedure = u"upgrade"_s, .values = {{u"sha256"_s, u"abc"_s}}}),
-        AllOf(HasSubstr("linux-arm64.tar.gz.sig"), Not(HasSubstr("sha256sum")), HasSubstr("mm:mm"),
-              HasSubstr("pg_dump -Fc db"), Not(HasSubstr("-config-"))));
+        AllOf(HasSubstr("linux-arm64.tar.gz"), HasSubstr("gpgv"), HasSubstr("checksum=''"), HasSubstr("user='mm'"),
+              HasSubstr("database='db'"), HasSubstr("config_file=''")));
     EXPECT_THAT(textForSite(R"("proxy": {"kind": "manual"})", {.procedure = u"restart"_s}),
                 AllOf(HasSubstr("Please take a (10.0.0.1:8065) out"), Not(HasSubstr("nginx"))));
     EXPECT_THAT(textForSite(R"("install": {"config": "file"})", {.procedure = u"capture"_s}),

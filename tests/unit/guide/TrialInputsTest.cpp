@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/TrialInputs.h"
+#include "base/ShellQuoting.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -37,8 +38,14 @@ TEST(TrialInputs, DumpWhatThePlansBackupDumps)
         QStringList hosts;
         for (const ProcedureStep &step : plan.steps) {
             for (const ProcedureCommand &command : step.commands) {
-                if (command.run.contains(dump.remote.shell))
-                    hosts << command.host;
+                if (!command.run.contains(u"pg_dump "))
+                    continue;
+                hosts << command.host;
+                for (const QString &name : {u"database"_s, u"db_service"_s}) {
+                    const QString value = QRegularExpression(name + u"='(.*)'").match(command.run).captured(1);
+                    EXPECT_TRUE(value.isEmpty() || dump.remote.shell.contains(u' ' + shellWord(value)));
+                }
+                EXPECT_EQ(command.run.contains(u"docker"), dump.remote.shell.contains(u"docker"));
             }
         }
         EXPECT_EQ(hosts, QStringList{dump.host}) << qPrintable(dump.remote.shell);

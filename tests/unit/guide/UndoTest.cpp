@@ -56,7 +56,7 @@ public:
             m_cluster.start(node);
         } else if (has("systemctl start")) {
             m_cluster.start(node);
-        } else if (has("find old.part ")) {
+        } else if (has("move_in old.part")) {
             if (node.isRunning)
                 harm.append(command.host + u" runs while its files are replaced"_s);
             node.installed = u"10.11.2"_s;
