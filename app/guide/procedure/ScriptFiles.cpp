@@ -48,7 +48,7 @@ struct ScriptAssembly
     bool add(const QString &name)
     {
         static const QRegularExpression Assignment(uR"(\A([a-z_]+)='\{(\w+)\}'\z)"_s);
-        static const QRegularExpression Include(uR"(\A\. '?\./([a-z-]+)(?:\.\{(\w+)\})?\.sh'?\z)"_s);
+        static const QRegularExpression Include(uR"(\A\. '?\./([a-z.-]+)(?:\.\{(\w+)\})?\.sh'?\z)"_s);
         if (files.contains(name))
             return true;
         files << name;
