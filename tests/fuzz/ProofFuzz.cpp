@@ -12,6 +12,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     const QString expected = QStringLiteral("!Unfinished:\nAll finished.");
     require(!judgeProof(ProofKind::Output, pasted, expected, {}).evidence.isEmpty());
     require(!judgeProof(ProofKind::Output, QStringLiteral("Unfinished: A\n") + pasted, expected, {}).isGood);
-    require(!judgeProof(ProofKind::Losses, pasted, {}, {}).evidence.isEmpty());
+    for (const ProofKind kind : {ProofKind::Losses, ProofKind::SavedUploads, ProofKind::StagedUploads,
+                                 ProofKind::DatabaseCopy, ProofKind::Connection})
+        require(!judgeProof(kind, pasted, {}, {}).evidence.isEmpty());
     return 0;
 }

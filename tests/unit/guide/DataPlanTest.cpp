@@ -150,6 +150,31 @@ TEST(DataPlan, SaysWhyADatabaseCannotBeUpgraded)
     EXPECT_THAT(refusal({}), HasSubstr("does not know which PostgreSQL"));
 }
 
+TEST(DataPlan, TheMountInTheComposeFileDecidesTheVersion)
+{
+    const QString pulled = InCompose + u"Site.plannedMount=db|/var/lib/postgresql|/srv/chat/volumes/db/data\n"_s;
+    const DataSite site({.procedure = u"upgrade-database"_s}, pulled);
+    EXPECT_THAT(site.commands(), HasSubstr("tag='18-bookworm'"));
+    EXPECT_THAT(site.said(), HasSubstr("it starts without your data"));
+    EXPECT_THAT(DataSite({.procedure = u"upgrade-database"_s, .to = u"17"_s}, pulled).said(),
+                HasSubstr("the mount for PostgreSQL 18"));
+}
+
+TEST(DataPlan, TheConfigurationIsTheOneInUse)
+{
+    const QString own = OnDebian + u"Site.configFile=/etc/mattermost/chat.json\n"_s;
+    for (const ProcedureRequest &request :
+         {ProcedureRequest{.procedure = u"backup"_s}, restoreOf(u"/b"_s),
+          ProcedureRequest{.procedure = u"upgrade-with-downtime"_s, .to = u"10.11.3"_s}})
+        EXPECT_THAT(DataSite(request, own).commands(),
+                    AllOf(HasSubstr("config='/etc/mattermost'"), HasSubstr("config_file='/etc/mattermost/chat.json'")));
+    const QString shared = OnDebian + u"Site.configFile=/etc/mattermost.json\n"_s;
+    EXPECT_THAT(DataSite({.procedure = u"backup"_s}, shared).commands(),
+                AllOf(HasSubstr("config='/opt/mattermost/config'"), HasSubstr("config_file='/etc/mattermost.json'")));
+    EXPECT_THAT(DataSite(restoreOf(u"/b"_s), shared).said(), HasSubstr("shares its folder"));
+    EXPECT_THAT(DataSite(restoreOf(u"/opt/mattermost/data/b"_s), OnDebian).said(), HasSubstr("inside a folder"));
+}
+
 TEST(DataPlan, AnUpgradeThatNeedsANewerDatabaseOffersItFirst)
 {
     const ProcedureRequest upgrade{.procedure = u"upgrade-with-downtime"_s, .to = u"11.7.13"_s};

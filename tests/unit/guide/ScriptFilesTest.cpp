@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/procedure/ScriptFiles.h"
+
+#include "guide/procedure/BookFiles.h"
+#include "guide/procedure/Script.h"
+#include "support/CommandBench.h"
+
+#include <QRegularExpression>
+
+namespace rollcall::test {
+namespace {
+
+using procedures::bookFolder;
+using procedures::scriptCommand;
+
+TEST(ScriptFiles, EachCanBeReadByAPerson)
+{
+    static const QRegularExpression Unfilled(uR"(^\s*\. |(?<!\$)\{[a-z]\w*\})"_s);
+    int scripts = 0;
+    for (QDirIterator each(bookFolder(), {u"*.sh"_s}, QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
+        const QString name = each.next().sliced(bookFolder().size() + 1);
+        if (name.startsWith(u"lib/"))
+            continue;
+        SCOPED_TRACE(name.toStdString());
+        for (const QString &place : {u"host"_s, u"compose"_s}) {
+            const QStringList lines = scriptCommand(name, [&place](const QString &) { return place; }).split(u'\n');
+            EXPECT_TRUE(lines.value(2).startsWith(u"# "));
+            EXPECT_TRUE(lines.contains(u"set -eu"));
+            for (const QString &line : lines)
+                EXPECT_TRUE(line.size() < 100 && !line.contains(Unfilled)) << line.toStdString();
+        }
+        ++scripts;
+    }
+    EXPECT_GT(scripts, 40);
+}
+
+TEST(ScriptFiles, AValueStaysText)
+{
+    const CommandBench bench;
+    const QString backup = bench.path(u"a '$(touch mark)' `touch mark` \"b\"\nROLLCALL\ntouch mark"_s);
+    bench.run(scriptCommand(u"mattermost/backup/begin.sh"_s, [&backup](const QString &) { return backup; }));
+    EXPECT_EQ(bench.content(u"mark"_s), "MISSING");
+    EXPECT_EQ(QDir(bench.path({})).entryList({u"a '$(touch mark)'*.part"_s}).size(), 1);
+}
+
+TEST(ScriptFiles, PastedTogetherTheyStopAtTheFirstFailure)
+{
+    CommandBench bench;
+    const auto begin = [&bench](const QString &folder) {
+        return ProcedureCommand{u"a"_s, scriptCommand(u"mattermost/backup/begin.sh"_s,
+                                                      [&](const QString &) { return bench.path(folder); })};
+    };
+    bench.m_mayFail = true;
+    bench.run(scriptsOf({begin(u"new"_s), {u"a"_s, u"touch one"_s}, begin(u"opt"_s), {u"a"_s, u"touch two"_s}})[0].run);
+    EXPECT_EQ(bench.run(u"ls -d one two *.part 2>/dev/null"_s), u"new.part\none\n"_s);
+
+    const QString whole = begin(u"cut"_s).run;
+    bench.run(whole.first(whole.lastIndexOf(u'}')));
+    EXPECT_FALSE(QFile::exists(bench.path(u"cut.part"_s))) << "a paste that is cut short runs nothing";
+}
+
+} // namespace
+} // namespace rollcall::test
