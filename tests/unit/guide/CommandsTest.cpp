@@ -110,7 +110,7 @@ TEST_F(CommandsTest, TheStopIsHeldFromTheSwitchToTheStart)
     for (const QString &step : {u"all.prepare"_s, u"app1.replace"_s})
         run(upgrade.step(step)->commands, u"app1"_s);
     EXPECT_TRUE(content(u"units/mattermost.service.d/rollcall-hold.conf"_s)
-                    .contains("sudo sh " + path(u"state/release"_s).toUtf8()));
+                    .contains(path(u"state/release"_s).toUtf8().prepend("sudo sh ")));
     EXPECT_TRUE(content(u"services"_s).endsWith("systemctl daemon-reload\nsystemctl stop mattermost\n"));
     run(upgrade.step(u"app1.start"_s)->commands, u"app1"_s);
     EXPECT_TRUE(tree(u"units"_s).isEmpty());

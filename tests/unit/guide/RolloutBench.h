@@ -152,6 +152,14 @@ public:
         case ProofKind::MysqlBackup:
         case ProofKind::Losses:
             return u"Not in the backup: posts=3 files=1 accounts=0"_s;
+        case ProofKind::SavedUploads:
+        case ProofKind::StagedUploads:
+        case ProofKind::RestoredUploads:
+            return u"named=2\nstored=2\nmissing=0\nnewestMissing=0\nlost=0\n"_s;
+        case ProofKind::DatabaseCopy:
+            return u"postgresql="_s + gate.expected;
+        case ProofKind::Connection:
+            return u"connections=5\nwritten=yes\n"_s;
         case ProofKind::Output:
         case ProofKind::Checkpoint:
             break;
