@@ -7,6 +7,7 @@
 #include "base/TypedText.h"
 #include "base/Utc.h"
 #include "guide/gates/DataProofs.h"
+#include "guide/plan/RestoreRules.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -29,7 +30,7 @@ struct Row
     ProofKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 14> rows{{
+constexpr std::array<Row, 15> rows{{
     {ProofKind::DatabaseBackup, "database-backup"_L1},
     {ProofKind::MysqlBackup, "mysql-backup"_L1},
     {ProofKind::Checksum, "checksum"_L1},
@@ -38,6 +39,7 @@ constexpr std::array<Row, 14> rows{{
     {ProofKind::Checkpoint, "checkpoint"_L1},
     {ProofKind::PostgresVersion, "postgres-version"_L1},
     {ProofKind::Losses, "losses"_L1},
+    {ProofKind::BackupVersion, "backup-version"_L1},
     {ProofKind::Output, "output"_L1},
     {ProofKind::SavedUploads, "saved-uploads"_L1},
     {ProofKind::StagedUploads, "staged-uploads"_L1},
@@ -301,6 +303,8 @@ ProofResult judgeProof(ProofKind kind, const QString &pasted, const QString &exp
         return judgePostgres(lines, expected);
     case ProofKind::Losses:
         return judgeLosses(lines);
+    case ProofKind::BackupVersion:
+        return judgeManifest(lines, expected);
     case ProofKind::Output:
         return judgeOutput(lines, expected);
     default:

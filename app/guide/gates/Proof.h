@@ -20,6 +20,7 @@ enum class ProofKind {
     Checkpoint,       ///< `pg_controldata` of a stopped server
     PostgresVersion,  ///< as the server or its program prints it; `expected` is the least that will do
     Losses,           ///< how much of the present database is not in a backup
+    BackupVersion,    ///< a manifest, for a restore; `expected` is from restoreTargetOf()
     Output, ///< of any command. It has each line of `expected`; after a `!` stands what no line may begin with
     // The rest judge figures; see DataProofs.h.
     SavedUploads,    ///< a new backup against its database; `expected` is `no` if it is to have none

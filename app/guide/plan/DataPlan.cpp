@@ -3,6 +3,7 @@
 #include "guide/plan/DataPlan.h"
 
 #include "guide/plan/PlanWording.h"
+#include "guide/plan/RestoreRules.h"
 #include "guide/procedure/PlanValues.h"
 #include "health/state/Databases.h"
 
@@ -260,6 +261,8 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
     values.insert(u"stamp"_s, stamp());
     if (made.plan.from)
         values.insert(u"version"_s, made.plan.from->toString());
+    if (kind.isRestore())
+        values.insert(u"restoreTarget"_s, restoreTargetOf(made.plan.from, m_facts));
     if (kind.isDatabaseUpgrade())
         values.insert(upgradeValues(to));
     if (kind.isRestore())

@@ -68,4 +68,34 @@ ProofResult judgeRestore(const UpgradeData &data, const std::optional<Version> &
     return isNotice ? notice(told) : ProofResult{true, told};
 }
 
+QString restoreTargetOf(const std::optional<Version> &running, const ClusterFacts &facts)
+{
+    QStringList words{u"version="_s + (running ? running->toString() : u"unknown"_s)};
+    for (const QString &name : {u"edition"_s, u"licensed"_s, u"licence"_s, u"replicas"_s}) {
+        if (facts.contains(name))
+            words << name + u'=' + facts[name];
+    }
+    return words.join(u' ');
+}
+
+ProofResult judgeManifest(const QStringList &lines, const QString &target)
+{
+    const auto valuesIn = [](const QStringList &words) {
+        ClusterFacts values;
+        for (const QString &word : words)
+            values.insert(word.section(u'=', 0, 0).trimmed(), word.section(u'=', 1).trimmed());
+        return values;
+    };
+    const ClusterFacts manifest = valuesIn(lines);
+    if (!manifest.contains(u"version"_s))
+        return {false, guideText(QT_TRANSLATE_NOOP("Wording", "The output lacks this line: {line}"),
+                                 {{u"line"_s, u"version=…"_s}})};
+    const Result<LoadedUpgradeData> loaded = loadUpgradeData(u"mattermost"_s); // no other product has such backups
+    if (!loaded)
+        return {false, guideText("{cause}", {{u"cause"_s, loaded.error().message}})};
+    const ClusterFacts facts = valuesIn(target.split(u' '));
+    return judgeRestore(loaded.value().data, Version::parse(manifest.value(u"version"_s)),
+                        Version::parse(facts.value(u"version"_s)), facts);
+}
+
 } // namespace rollcall

@@ -13,4 +13,9 @@ namespace rollcall {
 ProofResult judgeRestore(const UpgradeData &data, const std::optional<Version> &saved,
                          const std::optional<Version> &running, ClusterFacts facts);
 
+/// What those rules ask of a site, in one line, so that a journal can keep it: `version=11.7.3 edition=team`.
+QString restoreTargetOf(const std::optional<Version> &running, const ClusterFacts &facts);
+/// judgeRestore() for the printed lines of a backup's manifest, and such a line.
+ProofResult judgeManifest(const QStringList &lines, const QString &target);
+
 } // namespace rollcall

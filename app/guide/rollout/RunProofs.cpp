@@ -30,6 +30,8 @@ QLatin1StringView sourceOf(ProofKind proof)
         return "mattermost version"_L1;
     case ProofKind::PostgresVersion:
         return "version"_L1;
+    case ProofKind::BackupVersion:
+        return "sha256sum -c SHA256SUMS"_L1;
     case ProofKind::Losses:
         return "Not in the backup"_L1;
     default:

@@ -59,7 +59,15 @@ GuideText provenBy(const RolloutState &state, ProofKind proof)
 GuideText lossToAccept(const RolloutState &state)
 {
     const ProcedureStep *step = state.current();
-    return step && step->traits.has(PlanTrait::AsksAgain) ? provenBy(state, ProofKind::Losses) : GuideText();
+    if (!step || !step->traits.has(PlanTrait::AsksAgain))
+        return {};
+    GuideText loss = provenBy(state, ProofKind::Losses);
+    GuideText versions = provenBy(state, ProofKind::BackupVersion);
+    if (!versions.values.contains(u"isNotice"))
+        return loss;
+    return loss.isEmpty()
+               ? versions
+               : guideText("{first} {second}", {{u"first"_s, versions.toJson()}, {u"second"_s, loss.toJson()}});
 }
 
 const Statement *statementFor(const RolloutState &state, const Gate &gate)

@@ -11,7 +11,8 @@ const Statement *statementFor(const RolloutState &state, const Gate &gate);
 
 /// What the last good proof of this kind showed; empty if there is none.
 GuideText provenBy(const RolloutState &state, ProofKind proof);
-/// How much users lose, while a restore waits for the decision to switch; otherwise empty.
+/// How much users lose, also by a change of the version, while a restore waits for the decision to switch; otherwise
+/// empty.
 GuideText lossToAccept(const RolloutState &state);
 
 } // namespace rollcall

@@ -147,6 +147,8 @@ public:
             return u"mattermost-10.12.0-linux-amd64.tar.gz: OK\n"_s;
         case ProofKind::InstalledVersion:
             return u"Version: %1\nBuild Number: %1\n"_s.arg(gate.expected);
+        case ProofKind::BackupVersion:
+            return u"version=10.11.2\n"_s;
         case ProofKind::PostgresVersion:
             return gate.expected + u".4\n"_s;
         case ProofKind::MysqlBackup:
