@@ -144,6 +144,7 @@ constexpr std::array Commands{
             "  upgrade-database        a new major version of PostgreSQL: 17, or that of --to\n"
             "  backup                  copy the database, configuration, uploads and plugins, on the host\n"
             "  restore BACKUP          go back to that folder or dump, and keep what it replaces\n"
+            "  clean-up [ITEM...]      list what procedures have kept, or delete these items\n"
             "  config-change KEY...    change these settings\n"
             "  config-repair NAME      give this node the configuration of its peers\n"
             "  add-node NAME=URL       add a node\n"

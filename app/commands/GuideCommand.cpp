@@ -182,14 +182,14 @@ Result<void> GuideCommand::startRound()
     if (data && !data.value().complaint.isEmpty())
         complain(m_terminal.errors, data.value().complaint);
     connect(&m_watch->watch(), &Watch::finished, this, &GuideCommand::fetchFromHosts);
-    m_outputs = std::make_unique<HostOutputs>(m_watch->watch().file(), m_answers, m_terminal.errors);
+    m_outputs = std::make_unique<HostOutputs>(m_watch->watch().file(), m_answers, m_terminal.errors, m_kept.get());
     return m_outputs->read(m_wish.hostOutputs, [this] { ask(); });
 }
 
 std::vector<Agreement> GuideCommand::awaitedForHosts() const
 {
     return awaitedHostAgreements(m_watch->watch().file(), m_watch->agreements(),
-                                 m_wish.kind().isUpgrade() || m_wish.kind().copiesData());
+                                 m_wish.kind().isUpgrade() || m_wish.kind().copiesData() || m_wish.kind().isCleanUp());
 }
 
 void GuideCommand::ask()
@@ -275,7 +275,8 @@ void GuideCommand::fetchFromHosts()
         return fail(usageError(u"%1 needs --to: %2"_s.arg(
             m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_rules->upgrades.value().data))));
     m_fetch = std::make_unique<HostFetch>(m_watch->watch().hosts(), *m_watch->watch().state(), m_answers);
-    connect(m_fetch.get(), &HostFetch::finished, this, &GuideCommand::finish, Qt::QueuedConnection);
+    connect(m_fetch.get(), &HostFetch::finished, this,
+            m_wish.kind().isCleanUp() ? &GuideCommand::readKept : &GuideCommand::finish, Qt::QueuedConnection);
     m_fetch->start();
 }
 
@@ -284,7 +285,8 @@ void GuideCommand::finish()
     if (m_isFinished)
         return;
     if (!m_invocation.isQuiet) {
-        for (const QString &problem : m_watch->problems() + m_fetch->problems())
+        for (const QString &problem :
+             m_watch->problems() + m_fetch->problems() + (m_keptFetch ? m_keptFetch->problems() : QStringList()))
             complain(m_terminal.errors, problem);
         if (!m_question && m_fetch->problems().isEmpty() && !awaitedForHosts().empty())
             complain(m_terminal.errors,
@@ -305,10 +307,15 @@ void GuideCommand::finish()
         std::ranges::copy_if(pastRollbacksIn(journals::usualFolder()), std::back_inserter(request.value().rollbacks),
                              [&state](const PastRollback &each) { return each.cluster == state->file->name; });
     request.value().times = pastTimesIn(journals::usualFolder());
+    request.value().kept = m_kept;
+    if (m_keptFetch)
+        request.value().unfinished = unfinishedRequests(*state->file);
     const auto other = OtherProcedure::find(*state->file, OngoingWork::usualFolder(), m_clock.utc());
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
+    if (prepared.cleanUp && prepared.decision != Plan::Decision::Refuse && !prepared.steps->ok())
+        return printKept(prepared);
     if (prepared.plan.trial && !m_invocation.isDemo && !m_rehearsal) {
         if (const Result<void> kept = keepTrialAt(keptTrial, prepared.plan.trial); !kept)
             complain(m_terminal.errors, kept.error().message);
@@ -333,7 +340,8 @@ void GuideCommand::finish()
         else // the path is known, and the steps are the vendor's
             complain(m_terminal.errors, prepared.steps->error().message);
     } else if ((m_wish.kind().isFailover() ||
-                ((m_wish.kind().isRepair() || m_wish.kind().copiesData()) && m_invocation.isJson)) &&
+                ((m_wish.kind().isRepair() || m_wish.kind().copiesData() || m_wish.kind().isCleanUp()) &&
+                 m_invocation.isJson)) &&
                !prepared.steps->ok()) {
         complain(m_terminal.errors, prepared.steps->error().message);
     }
@@ -443,6 +451,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
         options.perform = std::bind_front(&GuideCommand::perform, this);
     m_question.reset();
     m_fetch.reset();
+    m_keptFetch.reset();
     m_watch.reset(); // the round's own
     Watch::Options watching;
     watching.readsLogs = true;

@@ -12,6 +12,7 @@
 #include "commands/HostOutput.h"
 #include "commands/TrustQuestion.h"
 #include "guide/plan/Blockers.h"
+#include "guide/run/KeptFetch.h"
 #include "platform/SystemClock.h"
 #include "watch/RehearsalClient.h"
 
@@ -44,6 +45,9 @@ private:
     void ask();
     void begin();
     void fetchFromHosts();
+    void readKept();
+    /// Ends the command.
+    void printKept(const Preparation &prepared);
     void finish();
     void printRefusal(const QString &why);
     void refuse(const QString &why);
@@ -74,7 +78,9 @@ private:
     HostAnswers m_answers;
     std::unique_ptr<HostOutputs> m_outputs;
     std::unique_ptr<HostFetch> m_fetch;
-    bool m_isRestarting = false; ///< the rehearsal: it is to begin anew
+    std::shared_ptr<KeptList> m_kept = std::make_shared<KeptList>();
+    std::unique_ptr<KeptFetch> m_keptFetch; ///< null but for a clean-up
+    bool m_isRestarting = false;            ///< the rehearsal: it is to begin anew
     bool m_isRoundOver = false;
     bool m_isFinished = false;
 };

@@ -5,6 +5,7 @@
 #include "base/Duration.h"
 #include "base/NearestWord.h"
 #include "base/TypedText.h"
+#include "guide/plan/CleanUp.h"
 
 namespace rollcall {
 
@@ -19,6 +20,8 @@ bool takes(const ProcedureKind &kind, const QStringList &subjects)
 {
     if (kind.subject == GuideSubject::Keys)
         return !subjects.isEmpty();
+    if (kind.subject == GuideSubject::KeptItems)
+        return true;
     if (kind.subject == GuideSubject::NodeOrAll)
         return subjects.size() <= 1;
     return subjects.size() == (kind.needsName() || kind.isRestore() ? 1 : 0) &&
@@ -115,8 +118,11 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
     if (!takes(kind, wish.subjects))
         return usageError(
             u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node and "
-            u"database-failover one NAME, restore one BACKUP, restart and maintain one NAME or none, and the "
+            u"database-failover one NAME, restore one BACKUP, clean-up any ITEMs, restart and maintain one NAME or "
+            u"none, and the "
             "other procedures nothing"_s);
+    if (kind.isCleanUp() && wish.follows && wish.subjects.isEmpty() && wish.resume.isEmpty())
+        return usageError(u"name the ITEMs to delete; without --run and --follow, clean-up lists them"_s);
     if (const Result<void> change = readChange(arguments, wish); !change)
         return change.error();
     if (kind.isRollingUpgrade())
@@ -150,6 +156,8 @@ Result<GuideRequest> GuideWish::requestFor(const ClusterFile &file) const
         choices.values.insert(u"backupFolder"_s, folder);
     if (kind().subject == GuideSubject::Backup)
         choices.values.insert(u"backup"_s, subjects.value(0));
+    if (kind().subject == GuideSubject::KeptItems)
+        choices.values.insert(CleanUp::ChosenKey, subjects.join(u' '));
     if (kind().subject == GuideSubject::Keys)
         choices.keys = subjects;
     if (kind().needsName())

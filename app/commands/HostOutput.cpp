@@ -3,6 +3,7 @@
 #include "commands/HostOutput.h"
 
 #include "base/TypedText.h"
+#include "guide/plan/KeptList.h"
 #include "health/wording/Wording.h"
 #include "platform/NamedFile.h"
 #include "platform/Streams.h"
@@ -21,8 +22,8 @@ Result<QByteArray> readPasted(const QString &path)
     return content;
 }
 
-HostOutputs::HostOutputs(const ClusterFile &file, HostAnswers &answers, Output &errors)
-    : m_file(file), m_answers(answers), m_errors(errors)
+HostOutputs::HostOutputs(const ClusterFile &file, HostAnswers &answers, Output &errors, KeptList *kept)
+    : m_file(file), m_answers(answers), m_errors(errors), m_kept(kept)
 {}
 
 Result<void> HostOutputs::read(const QStringList &given, std::function<void()> done)
@@ -68,8 +69,21 @@ void HostOutputs::awaitInput(const QString &node, std::function<void()> done)
     });
 }
 
+bool HostOutputs::takeKept(const QString &text, const QString &node, const QString &source)
+{
+    if (!m_kept || !text.contains("Kept.host="_L1))
+        return false;
+    if (m_kept->add(text, node).isEmpty()) {
+        m_isIncomplete = true;
+        complain(m_errors, source + u" is incomplete: it has no whole list of what is kept on that host"_s);
+    }
+    return !text.contains("== rollcall host"_L1);
+}
+
 void HostOutputs::take(const QByteArray &text, const QString &node, const QString &source)
 {
+    if (takeKept(typedFileText(text), node, source))
+        return;
     const HostAnswers::Taken taken = m_answers.add(node, typedFileText(text));
     m_isIncomplete = m_isIncomplete || !taken.incomplete.isEmpty();
     if (!taken.incomplete.isEmpty())

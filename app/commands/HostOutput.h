@@ -7,6 +7,8 @@
 
 namespace rollcall {
 
+class KeptList;
+
 inline constexpr qint64 LargestPaste = qint64{4} * 1024 * 1024;
 /// A file with what a person copied from a host. The error names it.
 Result<QByteArray> readPasted(const QString &path);
@@ -15,8 +17,8 @@ Result<QByteArray> readPasted(const QString &path);
 class HostOutputs final : public QObject
 {
 public:
-    /// All are borrowed.
-    HostOutputs(const ClusterFile &file, HostAnswers &answers, Output &errors);
+    /// All are borrowed. `kept` takes the lists of a clean-up.
+    HostOutputs(const ClusterFile &file, HostAnswers &answers, Output &errors, KeptList *kept = nullptr);
 
     /// Each of `given` is `PATH` or `NODE=PATH`. Unless it fails, it calls `done`: at once, or when standard input
     /// has ended if a path is `-`.
@@ -27,10 +29,13 @@ public:
 private:
     void awaitInput(const QString &node, std::function<void()> done);
     void take(const QByteArray &text, const QString &node, const QString &source);
+    /// Returns whether that was all there is to take.
+    bool takeKept(const QString &text, const QString &node, const QString &source);
 
     const ClusterFile &m_file;
     HostAnswers &m_answers;
     Output &m_errors;
+    KeptList *m_kept;
     QByteArray m_input;
     bool m_isIncomplete = false;
 };

@@ -3,6 +3,7 @@
 #include "commands/PrintedPlan.h"
 
 #include "audit/Audit.h"
+#include "commands/PrintedKept.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
 #include "guide/plan/TrialInputs.h"
@@ -106,6 +107,8 @@ QByteArray printedPlanJson(const Preparation &prepared, const PlanOutline &outli
     answer.insert(u"procedure"_s, prepared.stage.procedure);
     answer.insert(u"preflight"_s, toJson(prepared.checks));
     answer.insert(u"steps"_s, steps ? stepsToJson(*steps) : QJsonArray());
+    if (prepared.cleanUp)
+        addKeptJson(answer, *prepared.cleanUp);
     return QJsonDocument(answer).toJson(QJsonDocument::Indented);
 }
 
@@ -119,6 +122,8 @@ QString printedPlanText(const Preparation &prepared, const PlanOutline &outline,
         std::ranges::move(trialCommandLines(prepared), std::back_inserter(shown.trial.lines));
     QString text = planPage(prepared, shown, steps ? steps->title.english() : prepared.stage.procedure,
                             isDetailed ? PlanForm::Detailed : PlanForm::Brief);
+    if (prepared.cleanUp && steps)
+        text += printedChosenText(*prepared.cleanUp);
     if (!findReason(prepared.plan, PlanReason::Kind::NothingToDo))
         text += preflightText(prepared.checks, outline.checks, isFolded);
     if (steps && !isFolded && !runs)

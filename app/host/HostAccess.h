@@ -62,6 +62,11 @@ public:
     /// Prepares some of hostCommands() for a machine; `names` empty: all of them. Without a person's agreement nothing
     /// runs, and each outcome says so.
     virtual std::unique_ptr<HostCollection> collect(const HostMachine &machine, const QStringList &names = {}) = 0;
+    /// The same for commands that a plan has filled in. Null if only the fixed list can be run.
+    virtual std::unique_ptr<HostCollection> collectFilled(const HostMachine &, const std::vector<HostCommand> &)
+    {
+        return {};
+    }
 };
 
 } // namespace rollcall

@@ -33,6 +33,12 @@ std::unique_ptr<HostCollection> SshAccess::collect(const HostMachine &machine, c
     return prepare(machine, std::move(commands));
 }
 
+std::unique_ptr<HostCollection> SshAccess::collectFilled(const HostMachine &machine,
+                                                         const std::vector<HostCommand> &commands)
+{
+    return prepare(machine, commands);
+}
+
 std::unique_ptr<SshCollection> SshAccess::prepare(const HostMachine &machine, std::vector<HostCommand> commands)
 {
     m_routes.emplace(machine.login, machine.jumpHost);

@@ -32,6 +32,8 @@ public:
     SshAccess(Clock &clock, IsAgreed isAgreed);
 
     std::unique_ptr<HostCollection> collect(const HostMachine &machine, const QStringList &names = {}) override;
+    std::unique_ptr<HostCollection> collectFilled(const HostMachine &machine,
+                                                  const std::vector<HostCommand> &commands) override;
     /// For SshCollection::runAndStay().
     std::unique_ptr<SshCollection> prepare(const HostMachine &machine, std::vector<HostCommand> commands);
     /// Ends the pause of each machine that has refused a login. Only for when a person asks.

@@ -74,7 +74,7 @@ bool dependsOnSsh(const ClusterFile &file)
 SshAccess::IsAgreed agreedCommands(const Agreements &agreements)
 {
     return [&agreements](const HostMachine &machine, const HostCommand &command) {
-        return agreements.covers({Agreement::Kind::Commands, command.shown, destinationOf(machine)});
+        return agreements.covers(agreementOn(machine, command));
     };
 }
 
@@ -88,6 +88,11 @@ Agreement agreementOn(const HostMachine &machine)
     for (const HostCommand &command : inspectionCommands(machine))
         lines.append(command.shown);
     return {Agreement::Kind::Commands, lines.join(u'\n'), destinationOf(machine)};
+}
+
+Agreement agreementOn(const HostMachine &machine, const HostCommand &command)
+{
+    return {Agreement::Kind::Commands, command.shown, destinationOf(machine)};
 }
 
 QString recorderCommand(const RecorderSettings &recorder, const QString &from, const QString &to)

@@ -18,6 +18,8 @@ bool dependsOnSsh(const ClusterFile &file);
 /// What a person agrees to before anything runs on this machine: exactly these commands, as this user, on this way.
 /// A new or changed command asks again; the others stay agreed.
 Agreement agreementOn(const HostMachine &machine);
+/// The same for one command that a plan has filled in.
+Agreement agreementOn(const HostMachine &machine, const HostCommand &command);
 
 /// The shell command that asks a recorder for a time range.
 QString recorderCommand(const RecorderSettings &recorder, const QString &from, const QString &to);

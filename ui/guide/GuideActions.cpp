@@ -5,6 +5,7 @@
 #include "guide/plan/Stages.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/run/KeptFetch.h"
 #include "platform/SavedFile.h"
 #include "trust/HostAgreement.h"
 #include "ui/guide/GoAheadDialog.h"
@@ -91,6 +92,8 @@ void GuidePage::act(const QString &action, const QString &row)
         reveal({.search = action});
     else if (action == "hosts"_L1)
         readHosts(true);
+    else if (action == "kept"_L1)
+        askForKept();
     else if (action == "check"_L1)
         checkAgain();
     else if (action == "aside"_L1)
@@ -324,6 +327,19 @@ void GuidePage::readHosts(bool mayAsk)
         read();
     else
         askForHosts(this, m_prompts, m_clusters, request, read);
+}
+
+void GuidePage::askForKept()
+{
+    if (!m_guide.hosts() || !m_draft.prepared() || !m_draft.prepared()->cleanUp)
+        return;
+    AgreementRequest request;
+    for (const KeptFetch::Request &each :
+         KeptFetch::requestsFor(*m_draft.prepared()->cleanUp, *m_draft.state()->file)) {
+        const Agreement &agreement = request.agreements.emplace_back(agreementOn(each.machine, each.command));
+        request.groups.push_back({{agreement}, {{agreement.to}}});
+    }
+    askForHosts(this, m_prompts, m_clusters, request, [this] { m_draft.readKept(*m_guide.hosts()); });
 }
 
 void GuidePage::save(const QString &title, const QString &proposed,

@@ -272,7 +272,8 @@ void GuideForm::refresh()
         if (typedValue(line->text()) != text)
             line->setText(text);
     }
-    const bool hasOptions = !strategies.empty() || (m_draft.steps() != nullptr && !request.kind().copiesData());
+    const bool hasOptions = !strategies.empty() ||
+                            (m_draft.steps() != nullptr && !request.kind().copiesData() && !request.kind().isCleanUp());
     m_unfold->setVisible(hasOptions);
     m_options->setVisible(hasOptions && m_unfold->isChecked());
     m_strategy->parentWidget()->setVisible(!strategies.empty());

@@ -90,7 +90,9 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
     });
     connect(m_sheet, &GuideSheetView::copyWanted, this, &GuidePage::copy);
     connect(m_sheet, &GuideSheetView::actionWanted, this, &GuidePage::act);
-    connect(m_sheet, &GuideSheetView::ticked, &m_draft, &GuideDraft::setDone);
+    connect(m_sheet, &GuideSheetView::ticked, this, [this](const QString &row, bool isTicked) {
+        m_isListingKept ? m_draft.choose(row, isTicked) : m_draft.setDone(row, isTicked);
+    });
     connect(m_form, &GuideForm::installChosen, this, [this](InstallSettings::Kind kind) {
         InstallSettings install = m_clusters.state(m_cluster)->file->install.value_or(InstallSettings{});
         install.kind = kind;
@@ -328,6 +330,7 @@ void GuidePage::refresh()
         m_announced = m_rehearsed = QString();
         m_named.erase(m_cluster);
     }
+    m_isListingKept = m_isListingKept && !running;
     m_isChoosing |= isOver; // the next one is seldom the same
     showControls();
     QStringList notices = running ? running->troubles() : QStringList();
@@ -360,6 +363,11 @@ void GuidePage::refresh()
 
 void GuidePage::showPlan()
 {
+    if (const bool isCleanUp = m_draft.request().kind().isCleanUp();
+        !std::exchange(m_isListingKept, isCleanUp) && isCleanUp) {
+        readHosts(false);
+        return m_draft.forgetKept(); // which leads back here
+    }
     const ClusterState &state = *m_draft.state();
     const bool isKnown = !m_clusters.path(m_cluster).isEmpty() &&
                          ProcedureKind::of(m_draft.procedures().front().id).isUpgrade() &&

@@ -79,6 +79,8 @@ private:
     void abort();
     void rollBack();
     void readHosts(bool mayAsk);
+    /// Shows the script that lists what is kept, and runs it once that is agreed.
+    void askForKept();
     void exportPlan();
     void exportReport();
     void save(const QString &title, const QString &proposed, std::function<QByteArray(const QString &path)> content);
@@ -119,6 +121,7 @@ private:
     QPushButton *m_rollBack = nullptr;
     QString m_rehearsed; ///< the step that was last done on the built-in cluster
     ClusterKey m_hostsRead;
+    bool m_isListingKept = false; ///< a clean-up is being drafted
     std::set<ClusterKey> m_named; ///< whose name was typed for the procedure under way
     bool m_isChoosing = false;    ///< the form is shown
 };

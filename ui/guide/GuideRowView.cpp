@@ -35,7 +35,8 @@ GuideRowView::GuideRowView(const Theme &theme, const GuideRow &row, bool isCondi
         m_tick = new QCheckBox(this);
         m_tick->setObjectName(u"tick:"_s + row.id);
         line->addWidget(m_tick, 0, Qt::AlignTop);
-        connect(m_tick, &QCheckBox::clicked, this, [this, id = row.id](bool isTicked) { Q_EMIT ticked(id, isTicked); });
+        // A screen reader toggles it without a click.
+        connect(m_tick, &QCheckBox::toggled, this, [this, id = row.id](bool isTicked) { Q_EMIT ticked(id, isTicked); });
     }
     m_column->setSpacing(theme.unit(0.25));
     line->addLayout(m_column, 1);
@@ -81,8 +82,10 @@ void GuideRowView::setRow(const GuideRow &row)
 {
     if (m_mark)
         m_mark->setMark(row.mark, m_isCondition || (m_aside && !row.isCurrent));
-    if (m_tick)
+    if (m_tick) {
+        const QSignalBlocker quiet(m_tick);
         m_tick->setChecked(row.tick.value_or(false));
+    }
     if (m_output)
         m_output->setOutput(row.output.value_or(QString()));
     if (m_answer)

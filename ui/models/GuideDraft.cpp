@@ -4,6 +4,7 @@
 
 #include "base/TypedText.h"
 #include "cluster/Roles.h"
+#include "guide/run/KeptFetch.h"
 #include "health/state/SiteShape.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
@@ -27,6 +28,8 @@ const QString UpgradeWithDowntime = u"upgrade-with-downtime"_s;
 } // namespace
 
 GuideDraft::GuideDraft(QObject *parent) : QObject(parent) {}
+
+GuideDraft::~GuideDraft() = default;
 
 void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std::optional<TrialResult> trial,
                           std::vector<PastRollback> rollbacks, const std::vector<PastTimes> &times)
@@ -54,6 +57,8 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std:
         m_request = {};
         m_request.choices.procedure = procedures().front().id;
         m_fetch.reset();
+        m_isFetching = false;
+        m_keptFetch.reset();
         m_pasted.clear();
         m_affirmed.clear();
         m_prepared.reset();
@@ -188,6 +193,7 @@ void GuideDraft::setProcedure(const QString &id)
     m_request.choices.strategy.clear();
     m_request.choices.values.remove(u"backup"_s);
     m_request.choices.values.remove(u"backupFolder"_s);
+    m_request.choices.values.remove(CleanUp::ChosenKey);
     offerLastBackup();
     if (hadOwnVersion || hasOwnVersion()) {
         m_request.choices.to.clear();
@@ -365,6 +371,8 @@ QString GuideDraft::objection() const
         return m_rules->upgrades.error().message;
     if (reason(PlanReason::Kind::NothingToDo))
         return outline().verdict;
+    if (m_prepared->cleanUp && isCurrent() && !steps())
+        return whyNoCleanUp();
     if (decision() == Plan::Decision::Refuse)
         return tr("The plan is refused for the reasons below.");
     return whyNoSteps();
@@ -419,13 +427,16 @@ void GuideDraft::readHosts(HostAccess &hosts)
     m_fetch.reset();
     m_fetched = {};
     m_fetch = std::make_unique<HostFetch>(hosts, *m_state, m_fetched);
-    connect(m_fetch.get(), &HostFetch::finished, this, [this] {
+    connect(m_fetch.get(), &HostFetch::finished, this, [this, &hosts] {
+        m_isFetching = false;
         m_request.answers = m_fetched;
         for (auto it = m_pasted.cbegin(); it != m_pasted.cend(); ++it)
             it.key() == "proxy"_L1 ? m_request.answers.addProxy(*it) : m_request.answers.add(it.key(), *it);
         offerLastBackup();
         revise();
+        readKept(hosts);
     });
+    m_isFetching = true;
     m_fetch->start();
 }
 
@@ -440,6 +451,8 @@ void GuideDraft::setDone(const QString &note, bool isDone)
 
 QString GuideDraft::addOutput(const QString &host, const QString &text)
 {
+    if (request().kind().isCleanUp())
+        return addKept(host, text);
     const bool isProxy = host == "proxy"_L1;
     m_pasted.insert(host, text);
     const HostAnswers::Taken taken = isProxy ? m_request.answers.addProxy(text) : m_request.answers.add(host, text);

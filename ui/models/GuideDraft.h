@@ -17,6 +17,8 @@
 
 namespace rollcall {
 
+class KeptFetch;
+
 /// What the user chooses before a procedure begins, and what follows from it: the plan, the checks and the steps.
 class GuideDraft final : public QObject
 {
@@ -33,6 +35,7 @@ public:
     static const QString Audit;
 
     explicit GuideDraft(QObject *parent = nullptr);
+    ~GuideDraft() override;
 
     /// Call with each new state, at most once a second. Another cluster or product resets all choices, and reads the
     /// product's upgrade rules.
@@ -112,6 +115,15 @@ public:
     /// Takes in the output of a question's command. Returns what was understood, or a problem, as a sentence.
     QString addOutput(const QString &host, const QString &text);
 
+    // Of a clean-up. readHosts() also reads its list, and addOutput() takes it.
+    /// Drops the list and what was chosen from it.
+    void forgetKept();
+    void readKept(HostAccess &hosts);
+    bool isReadingKept() const;
+    QStringList keptProblems() const;
+    /// Ticks an item of the list, by its name.
+    void choose(const QString &name, bool isChosen);
+
     /// Plan, checks and steps for a change ticket.
     QString markdown() const;
 
@@ -132,6 +144,9 @@ private:
     void refresh();
     bool isCurrent() const { return m_prepared && m_preparedRevision == m_revision; }
     QString whyNoSteps() const;
+    QString whyNoCleanUp() const;
+    QString addKept(const QString &host, const QString &text);
+    void findUnfinished();
 
     ClusterKey m_cluster;
     ClusterStatePtr m_state;
@@ -152,6 +167,8 @@ private:
     QMap<QString, QString> m_pasted; ///< by host
     HostAnswers m_fetched;           ///< filled by m_fetch
     std::unique_ptr<HostFetch> m_fetch;
+    bool m_isFetching = false;
+    std::unique_ptr<KeptFetch> m_keptFetch;
 };
 
 } // namespace rollcall

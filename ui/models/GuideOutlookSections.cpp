@@ -75,6 +75,8 @@ QString roomOf(const Facts &facts)
 GuideSection answers(const GuideDraft &draft)
 {
     GuideSection section{.id = u"outlook"_s};
+    if (draft.request().kind().isCleanUp()) // they would move the list at the first tick
+        return section;
     for (const PlanOutline::Answer &answer : draft.outline(true).answers) {
         const QString below = (QStringList{answer.caption.value_or(answer.text)} + answer.details).join(u' ').trimmed();
         section.rows.push_back({.text = answer.headline,

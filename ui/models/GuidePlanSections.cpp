@@ -425,6 +425,8 @@ private:
 
 std::vector<GuideSection> plan(const GuideDraft &draft)
 {
+    if (draft.prepared() && draft.prepared()->cleanUp)
+        return kept(draft);
     return draft.state() && !draft.isChecking() ? PlanSections(draft).make() : std::vector<GuideSection>();
 }
 

@@ -14,6 +14,8 @@ namespace rollcall::guide_sections {
 /// a version to plan first), `output` (of the row's host). Also `major`, `hosts`, `check`, `result` and
 /// `forget`. Ticks of the section `tasks`.
 std::vector<GuideSection> plan(const GuideDraft &draft);
+/// The same for a clean-up: its list. Actions: `kept`, `hosts`, `check` and `output`. Ticks of its items.
+std::vector<GuideSection> kept(const GuideDraft &draft);
 /// The tasks that are due at a step, or after the last. It may have no rows.
 GuideSection tasks(const ProcedurePlan &steps, std::size_t step);
 

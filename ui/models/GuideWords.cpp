@@ -36,6 +36,7 @@ constexpr std::array Procedures{
     Name{"upgrade-database"_L1, QT_TRANSLATE_NOOP("GuideWords", "Upgrade PostgreSQL")},
     Name{"backup"_L1, QT_TRANSLATE_NOOP("GuideWords", "Back up")},
     Name{"restore"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restore a backup")},
+    Name{"clean-up"_L1, QT_TRANSLATE_NOOP("GuideWords", "Clean up")},
     Name{"config-change"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configuration change")},
     Name{"config-repair"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configuration repair")},
     Name{"restart"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restart")},

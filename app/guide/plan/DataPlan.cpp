@@ -164,6 +164,13 @@ DataPlan::Values DataPlan::databaseValues() const
     return values;
 }
 
+DataPlan::Values DataPlan::places() const
+{
+    Values values = folderValues(m_node.install, m_seen);
+    values.insert(databaseValues());
+    return values;
+}
+
 DataPlan::Values DataPlan::upgradeValues(int to) const
 {
     Values values{{u"pgFrom"_s, QString::number(postgres())}, {u"pgTo"_s, QString::number(to)}};

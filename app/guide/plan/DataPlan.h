@@ -22,6 +22,8 @@ public:
     void addBackupValues(ProcedureRequest &stage) const;
     /// Makes the database's upgrade the first stage of a plan that needs a newer PostgreSQL, or says why it cannot be.
     void offerDatabaseUpgrade(Plan &plan) const;
+    /// The values that say where the folders and the database are.
+    QMap<QString, QString> places() const;
 
 private:
     using Values = QMap<QString, QString>;

@@ -68,7 +68,7 @@ public:
             return unknown(
                 notKnown,
                 {say(QT_TRANSLATE_NOOP("Wording", "Background migrations can go on for days, while users work."))});
-        if (!m_steps)
+        if (!m_steps || m_steps->kind().isCleanUp())
             return unknown(notKnown);
         const bool isStaged = m_plan.path.size() > 1;
         QStringList basis;
@@ -114,6 +114,9 @@ public:
                      {},
                      Tone::Warning},
                     say(QT_TRANSLATE_NOOP("Wording", "Is not possible"))};
+        if (m_steps->kind().isCleanUp())
+            return {{say(QT_TRANSLATE_NOOP("Wording", "What is deleted cannot be brought back.")), {}, Tone::Warning},
+                    say(QT_TRANSLATE_NOOP("Wording", "Is not possible"))};
         if (m_steps->kind().isMaintenance())
             return unknown(
                 say(QT_TRANSLATE_NOOP("Wording", "Rollcall guides the way back, but you must undo your own changes.")));
@@ -156,7 +159,8 @@ private:
     }
     bool canEstimate() const
     {
-        return m_steps && !findReason(m_plan, Kind::Untried) && (m_trial || !isBeyondData(m_plan));
+        return m_steps && !m_steps->kind().isCleanUp() && !findReason(m_plan, Kind::Untried) &&
+               (m_trial || !isBeyondData(m_plan));
     }
 
     /// The steps that were timed here, the soak times, and the trial's migrations.

@@ -7,6 +7,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
+#include "guide/plan/CleanUp.h"
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/DataPlan.h"
 #include "guide/plan/Disruption.h"
@@ -309,6 +310,12 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     made.stage.to.clear();
     addSiteValues(made.stage, state, input.facts);
     site.follow(made.stage);
+    if (choices.kind().isCleanUp() && rules.hasSteps(choices.procedure) && !state.file->kubernetes) {
+        // No pre-flight checks: a full disk, which takes the site down, is a reason to clean up.
+        made.stage.values.insert(DataPlan(state, request.answers, input.facts).places());
+        prepareCleanUp(made, request, rules.book.value(), wording);
+        return made;
+    }
 
     const std::optional<Version> wanted = Version::parse(choices.to);
     if (wanted && choices.kind().isUpgrade() && rules.upgrades) {

@@ -17,6 +17,9 @@
 
 namespace rollcall {
 
+class KeptList;
+struct CleanUp;
+
 /// A product's upgrade rules and procedures. It may lack either.
 struct GuideRules
 {
@@ -39,9 +42,11 @@ struct GuideRequest
     std::shared_ptr<const ClusterFile> file = {};
     bool allowsUnknownMajor = false;
     std::optional<TrialResult> trial = {};
-    std::vector<PastRollback> rollbacks = {};  ///< of this cluster, latest first
-    std::optional<TrialResult> lastTrial = {}; ///< of an earlier plan; without `trial`, a failure is recalled
-    std::vector<PastTimes> times = {};         ///< latest first
+    std::vector<PastRollback> rollbacks = {};      ///< of this cluster, latest first
+    std::optional<TrialResult> lastTrial = {};     ///< of an earlier plan; without `trial`, a failure is recalled
+    std::vector<PastTimes> times = {};             ///< latest first
+    std::shared_ptr<const KeptList> kept = {};     ///< for a clean-up; null: no host was read
+    std::vector<ProcedureRequest> unfinished = {}; ///< of this cluster's open journals, for a clean-up
 };
 
 /// Everything that is known before a procedure starts.
@@ -62,6 +67,7 @@ struct Preparation
     std::shared_ptr<const Result<ProcedurePlan>> steps;
     std::shared_ptr<const ClusterFile> file; ///< that the steps were made for
     ProcedureRequest stage;                  ///< that the steps were made from
+    std::shared_ptr<const CleanUp> cleanUp;  ///< null for other procedures
 };
 
 /// The lowest version that any node runs. Absent if no node reports one.

@@ -30,12 +30,13 @@ const std::vector<ProcedureKind> &ProcedureKind::all()
     static const std::vector<ProcedureKind> kinds = [] {
         std::vector<ProcedureKind> rows;
         for (const QJsonValue row : procedures::genericBook().value(u"kinds").toArray()) {
-            rows.push_back({row[u"id"].toString(),
-                            kindWord<Subject>(row[u"subject"], u"node node-or-all new-node database keys backup"_s),
-                            kindWord<Change>(
-                                row[u"changes"],
-                                u"nothing version settings copy members logging primary host backups data database"_s),
-                            row[u"needsPeer"].toBool(), row[u"strategies"].toBool(), row[u"pods"].toBool()});
+            rows.push_back(
+                {row[u"id"].toString(),
+                 kindWord<Subject>(row[u"subject"], u"node node-or-all new-node database keys backup items"_s),
+                 kindWord<Change>(
+                     row[u"changes"],
+                     u"nothing version settings copy members logging primary host backups data database kept"_s),
+                 row[u"needsPeer"].toBool(), row[u"strategies"].toBool(), row[u"pods"].toBool()});
         }
         return rows;
     }();

@@ -11,9 +11,9 @@ namespace rollcall {
 struct ProcedureKind
 {
     /// What the user names after it.
-    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys, Backup };
+    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys, Backup, KeptItems };
     /// `Copy` gives one node the settings of another; `Host` is whatever the user's own command does; `Backups` adds
-    /// one, `Data` restores one, and `Database` is its major version.
+    /// one, `Data` restores one, `Database` is its major version, and `Kept` deletes what procedures have kept.
     enum class Change {
         Unknown,
         Nothing,
@@ -26,7 +26,8 @@ struct ProcedureKind
         Host,
         Backups,
         Data,
-        Database
+        Database,
+        Kept
     };
 
     QString id = {};
@@ -46,6 +47,7 @@ struct ProcedureKind
     bool isBackup() const { return change == Change::Backups; }
     bool isRestore() const { return change == Change::Data; }
     bool isDatabaseUpgrade() const { return change == Change::Database; }
+    bool isCleanUp() const { return change == Change::Kept; }
     bool copiesData() const { return isBackup() || isRestore() || isDatabaseUpgrade(); }
     bool addsNode() const { return subject == Subject::NewNode; }
     bool needsName() const { return subject == Subject::Node || subject == Subject::Database || addsNode(); }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/ScriptFiles.h"
 
-#include "base/ShellQuoting.h"
+#include "base/PlainText.h"
 #include "guide/procedure/BookFiles.h"
 
 #include <QDirIterator>
@@ -38,6 +38,14 @@ const QHash<QString, QStringList> &scriptFiles()
     return scripts;
 }
 
+/// Like shellWord(), but always in quotes, and with room for a long list.
+QString quotedValue(const QString &value)
+{
+    constexpr qsizetype LongestValue = 100'000;
+    const QString shown = plainText(value.startsWith(u'-') ? QString(u"./"_s + value) : value, LongestValue);
+    return u'\'' + QString(shown).replace(u'\'', u"'\\''"_s) + u'\'';
+}
+
 struct ScriptAssembly
 {
     const std::function<QString(const QString &)> &valueOf;
@@ -54,8 +62,7 @@ struct ScriptAssembly
         files << name;
         for (const QString &line : scriptFiles().value(name)) {
             if (const QRegularExpressionMatch match = Assignment.match(line); match.hasMatch()) {
-                const QString word = shellWord(valueOf(match.captured(2)));
-                assignments << match.captured(1) + u'=' + (word.startsWith(u'\'') ? word : u"'%1'"_s.arg(word));
+                assignments << match.captured(1) + u'=' + quotedValue(valueOf(match.captured(2)));
             } else if (const QRegularExpressionMatch file = Include.match(line); file.hasMatch()) {
                 const QString form = file.captured(2).isEmpty() ? QString() : QString(u'.' + valueOf(file.captured(2)));
                 if (!add(u"lib/%1%2.sh"_s.arg(file.captured(1), form)))

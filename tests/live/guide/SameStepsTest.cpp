@@ -49,9 +49,14 @@ std::vector<FrontEndRequest> frontEndRequests()
         {u"backup --folder /mnt/b"_s, {.procedure = u"backup"_s, .values = {{u"backupFolder"_s, u"/mnt/b"_s}}}},
         {u"restore /mnt/b/one"_s, {.procedure = u"restore"_s, .values = {{u"backup"_s, u"/mnt/b/one"_s}}}},
         {u"upgrade-database"_s, {.procedure = u"upgrade-database"_s}},
+        {u"clean-up program-1.0.0-to-2.0.0"_s,
+         {.procedure = u"clean-up"_s, .values = {{u"keptItems"_s, u"program-1.0.0-to-2.0.0"_s}}}},
         {u"capture"_s, {.procedure = u"capture"_s}},
     };
 }
+
+constexpr auto KeptOnApp1 =
+    "Kept.host=app1\nKept.item=program-1.0.0-to-2.0.0|20270101T000000Z|free|8|/opt/kept\nKept.end=app1\n";
 
 struct FrontEndAnswer
 {
@@ -109,7 +114,10 @@ protected:
         Output out(printed.handle());
         Output errors(complaints.handle());
         bool isOver = false;
-        const Invocation guide = invocation(arguments);
+        QTemporaryFile kept;
+        EXPECT_TRUE(kept.open() && kept.write(KeptOnApp1) > 0 && kept.flush());
+        const Invocation guide = invocation(
+            arguments.startsWith(u"clean-up") ? QString(arguments + u" --host-output " + kept.fileName()) : arguments);
         const std::unique_ptr<Command> command = guide.make(guide, {out, errors});
         QObject::connect(command.get(), &Command::finished, command.get(), [&isOver] { isOver = true; });
         EXPECT_TRUE(command->start().ok() && waitUntil([&isOver] { return isOver; }));
@@ -139,6 +147,8 @@ protected:
             draft.setKeys(form.keys);
         if (form.isConfigInDatabase)
             draft.setConfigInDatabase(true);
+        if (form.kind().isCleanUp())
+            draft.addOutput(QStringLiteral("app1"), QString::fromLatin1(KeptOnApp1));
         for (const auto &[name, value] : form.values.asKeyValueRange())
             draft.setValue(name, value);
 
