@@ -84,8 +84,10 @@ std::vector<GuideSection> kept(const GuideDraft &draft)
         offered.rows.push_back({.mark = GuideMark::Warning, .text = list.caveat});
     offered.actions = {{u"check"_s, GuideKept::tr("Check Now")}};
     std::vector sections{unreadHosts(draft, list), keptScripts(draft, list), offered, needed};
-    if (const ProcedurePlan *steps = draft.steps())
+    if (const ProcedurePlan *steps = draft.steps()) {
         sections.push_back(stepsFrom(*steps, 0, GuideKept::tr("All steps and commands (%1)").arg(steps->steps.size())));
+        sections.back().isJoined = false;
+    }
     std::erase_if(sections, [](const GuideSection &each) { return each.rows.empty(); });
     return sections;
 }

@@ -53,6 +53,8 @@ class Scenes:
             for each in unread))
         self.assertIn(f'the database mattermost_before_{NEW}', self.guide('clean-up', '--host-output', pasted))
 
+        for name in self.site.nodes:  # as a full disk would
+            self.site.tell(f'stop {name}')
         self.guide('clean-up', f'backup-{OLD}', f'before-{NEW}', PROGRAM, '--trust', '--run', answer='chat\n')
         self.assertIn('There is nothing to delete.', self.guide('clean-up', '--trust'))
         self.assertEqual(self.node.run('ls -A /opt/mattermost/data; ls /var/backups/mattermost').split(),
