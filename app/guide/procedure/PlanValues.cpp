@@ -111,7 +111,7 @@ QString ofInstallation(const QString &name, const InstallSettings &install)
     if (name == "install"_L1)
         return installationOf(install);
     if (install.composeFiles.isEmpty())
-        return name == "siteFolder"_L1 || name == "filesFolder"_L1 ? install.path : QString();
+        return {};
     const QString folder = install.composeFiles.front().section(u'/', 0, -2);
     if (name == "composeFolder"_L1 || name == "siteFolder"_L1)
         return folder;
@@ -355,6 +355,8 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
         return node.install.path;
     if (name == "parent"_L1)
         return node.install.path.section(u'/', 0, -2).isEmpty() ? u"/"_s : node.install.path.section(u'/', 0, -2);
+    if ((name == "siteFolder"_L1 || name == "filesFolder"_L1) && node.install.composeFiles.isEmpty())
+        return value(u"installPath"_s, node.name);
     return ofInstallation(name, node.install);
 }
 

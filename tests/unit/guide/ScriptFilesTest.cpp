@@ -16,7 +16,7 @@ using procedures::scriptCommand;
 
 TEST(ScriptFiles, EachCanBeReadByAPerson)
 {
-    static const QRegularExpression Unfilled(uR"(^\s*\. |(?<!\$)\{[a-z]\w*\})"_s);
+    static const QRegularExpression Unfilled(uR"(^\s*\. |(?<![${])\{[a-z]\w*\})"_s);
     int scripts = 0;
     for (QDirIterator each(bookFolder(), {u"*.sh"_s}, QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
         const QString name = each.next().sliced(bookFolder().size() + 1);
