@@ -47,7 +47,7 @@ public:
         plan.request = m_request;
         for (const QString &node : std::as_const(m_nodes.order)) // by these, a journal recognises its cluster
             plan.request.values.insert(node + u".address"_s, m_values->filledText(u"{ip}:{port}"_s, node));
-        plan.request.values.insert(FormerKey, m_values->value(FormerKey, {}));
+        plan.request.values.insert(RevisionKey, Revision);
         if (m_procedure.needs.contains(u"keys"_s))
             plan.keys = m_request.keys;
         for (const Part &part : m_procedure.parts) {
@@ -193,7 +193,7 @@ private:
             if (step == m_undo.end())
                 return fault("procedure.unknown",
                              u"there is no way back for the step %1; undo it by hand"_s.arg(Wording::plain(id)));
-            if (step->second.title.isEmpty()) // an older journal lists a step that leaves nothing to undo
+            if (step->second.title.isEmpty()) // it leaves nothing to undo
                 continue;
             m_steps.push_back(step->second);
             m_names.append(step->second.name());

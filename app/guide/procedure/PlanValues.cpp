@@ -407,7 +407,7 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     if (name == "isAlone"_L1)
         return answer(isAlone);
     if (name == "stopsProxy"_L1)
-        return answer(!isAlone || value(FormerKey, node) == "yes"_L1);
+        return answer(!isAlone);
     if (name == "isFirst"_L1)
         return answer(node == m_nodes.order.front());
     if (name == "cluster"_L1)
@@ -451,10 +451,6 @@ QString PlanValues::ofConfiguration(const QString &name, const QString &node) co
         return m_request.strategy;
     if (name == "variables"_L1) // a repair takes the whole file, in which any value may be a placeholder
         return variablesOf(isRepair ? QStringList() : wholeSettings(m_request.keys));
-    if (name == "seeksVariables"_L1) // a journal of 0.3.0 has no such step, and no own settings
-        return isRepair || m_request.strategy == "one-at-a-time"_L1 || m_request.values.contains(u"ownSettings"_s)
-                   ? u"yes"_s
-                   : u"no"_s;
     if (name == "isEdited"_L1) // by hand; the other nodes get their settings from the source
         return !isRepair && (node == m_nodes.kept || std::ranges::any_of(m_request.keys, mayBeOwn)) ? u"yes"_s
                                                                                                     : u"no"_s;

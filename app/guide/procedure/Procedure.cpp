@@ -455,6 +455,21 @@ QStringList ProcedureBook::seenByClients(QStringList keys) const
     return keys;
 }
 
+Result<ProcedureStep> ProcedureBook::stepAlone(const QString &name, const ClusterFile &file,
+                                               ProcedureRequest request) const
+{
+    if (const auto step = d->book.steps.find(name); step == d->book.steps.end() || !step->second.when.isEmpty())
+        return Error{u"procedure.unknown"_s, u"there is no step %1"_s.arg(name)};
+    procedures::ProcedureTemplate alone;
+    alone.id = request.procedure;
+    alone.parts = {{.who = procedures::Part::For::All, .steps = {name}}};
+    request.undo.clear();
+    const Result<ProcedurePlan> made = procedures::fillIn(d->book, alone, file, request);
+    if (!made)
+        return made.error();
+    return made.value().steps.front();
+}
+
 Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const ProcedureRequest &request) const
 {
     const QStringList known = strategies(request.procedure);

@@ -68,9 +68,9 @@ struct ProcedureStep
 };
 QString performerName(ProcedureStep::Performer performer); ///< `person`, `program`
 
-/// A value of a request: `yes` if release 0.5 or an earlier one began the procedure. Those stopped a single server's
-/// proxy and copied the program, so the steps have to deal with what that left.
-inline constexpr QLatin1StringView FormerKey("isFormer");
+/// A value of each plan's request: which steps and which layout on the hosts it has. See FormerJournals.h.
+inline constexpr QLatin1StringView RevisionKey("revision");
+inline constexpr QLatin1StringView Revision("7");
 /// A value of a rollback's request: the id of the step that was given up halfway.
 inline constexpr QLatin1StringView UnfinishedKey("unfinished");
 
@@ -165,6 +165,8 @@ public:
     /// Refuses what cannot be filled in: `procedure.unknown`, `procedure.strategy`, `procedure.node`,
     /// `procedure.value` (one that is missing or cannot be used), `procedure.install`.
     Result<ProcedurePlan> plan(const ClusterFile &file, const ProcedureRequest &request) const;
+    /// The step of this name for all nodes together, outside any procedure. `procedure.unknown`: there is none.
+    Result<ProcedureStep> stepAlone(const QString &name, const ClusterFile &file, ProcedureRequest request) const;
 
 private:
     struct Private;

@@ -505,15 +505,11 @@ const QStringList &ownPlaceholders()
 {
     static const QStringList names =
         nodePlaceholders() +
-        QStringList{u"nodes"_s,          u"others"_s,      u"serving"_s,    u"from"_s,           u"to"_s,
-                    u"keys"_s,           u"key"_s,         u"cluster"_s,    u"peer"_s,           u"configIn"_s,
-                    u"publicUrl"_s,      u"isHashed"_s,    u"product"_s,    u"places"_s,         u"hasProxy"_s,
-                    u"hasStatistics"_s,  u"hasChecksum"_s, u"isFirst"_s,    u"role"_s,           u"servesUsers"_s,
-                    u"hasPeer"_s,        u"isAlone"_s,     u"stopsProxy"_s, u"hasOwnWork"_s,     u"kubectl"_s,
-                    u"asRoot"_s,         u"databaseIn"_s,  u"procedure"_s,  u"variables"_s,      u"strategy"_s,
-                    u"isEdited"_s,       u"isRepair"_s,    u"mendsNode"_s,  u"source"_s,         u"namedSettings"_s,
-                    u"ownSettings"_s,    u"configFile"_s,  u"sourceFile"_s, u"seeksVariables"_s, u"rehashesPasswords"_s,
-                    u"isDatabaseApart"_s};
+        QStringLiteral("nodes others serving from to keys key cluster peer configIn publicUrl isHashed product places "
+                       "hasProxy hasStatistics hasChecksum isFirst role servesUsers hasPeer isAlone stopsProxy "
+                       "hasOwnWork kubectl asRoot databaseIn procedure variables strategy isEdited isRepair mendsNode "
+                       "source namedSettings ownSettings configFile sourceFile rehashesPasswords isDatabaseApart")
+            .split(u' ');
     return names;
 }
 

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/OwnPlan.h"
 
-#include <QRegularExpression>
+#include "guide/rollout/FormerJournals.h"
+
 #include <algorithm>
 #include <set>
 
@@ -30,6 +31,7 @@ Error foreign(const QString &why)
 ProcedureStep pastStep(const ProcedureStep &recorded, const ProcedureStep *own)
 {
     ProcedureStep step = own ? *own : recorded;
+    step.id = recorded.id;
     if (!own || own->commands != recorded.commands)
         step.commands.clear();
     if (!own && recorded.back != WayBack()) {
@@ -53,17 +55,10 @@ ProcedureStep pastStep(const ProcedureStep &recorded, const ProcedureStep *own)
 /// Whether no node is where the journal had it. Staging and production may well have the same names.
 bool isElsewhere(const ProcedurePlan &recorded, const ProcedurePlan &own)
 {
-    // Release 0.1 recorded addresses only as patterns in its commands for nginx.
-    static const QRegularExpression Upstream(uR"(server\\s\+(\S+:\d+)\[)"_s);
-    static const QRegularExpression Escapes(uR"([][\\'])"_s);
-    QStringList known;
-    for (const ProcedureStep &step : recorded.steps) {
-        for (const ProcedureCommand &command : step.commands)
-            known.append(Upstream.match(command.run).captured(1).remove(Escapes));
-    }
     const auto addressIn = [](const ProcedurePlan &plan, const QString &node) {
-        return plan.request.values.value(node + u".address"_s).remove(Escapes);
+        return plan.request.values.value(node + u".address"_s).remove(u'[').remove(u']');
     };
+    QStringList known;
     for (const QString &node : recorded.nodes)
         known.append(addressIn(recorded, node));
     known.removeAll(QString());
@@ -98,7 +93,7 @@ std::vector<ProcedureStep> stepsLeft(const RolloutState &journal, const Procedur
             hasMigrationBegun = hasMigrationBegun || startsNewVersion(step);
         }
         if (i < journal.step) {
-            done.insert(step.id);
+            done.insert(former::equalOf(step.id));
             finishedRounds.insert(step.round);
         } else {
             finishedRounds.erase(step.round);
@@ -149,13 +144,11 @@ Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile 
     ProcedureRequest request = recorded.request;
     if (request.strategy.isEmpty() && book && book.value().strategies(request.procedure).contains(recorded.strategy))
         request.strategy = recorded.strategy; // the default may be another one by now
-    if (!request.values.contains(FormerKey))
-        request.values.insert(FormerKey, u"yes"_s);
     Result<ProcedurePlan> own = book ? book.value().plan(file, request) : book.error();
     if (own && isElsewhere(recorded, own.value()))
         own = Error{{}, u"it was written for nodes at other addresses"_s};
     if (own && isSameWork(own.value(), recorded))
-        return own;
+        return journal.isOver() ? own : former::withConversion(own.value(), journal.step, journal, file);
     if (own && (own.value().cluster != recorded.cluster || own.value().nodes != recorded.nodes))
         own =
             Error{{}, u"it was written for %1 with the nodes %2"_s.arg(recorded.cluster, recorded.nodes.join(u", "_s))};
@@ -166,10 +159,10 @@ Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile 
     plan.steps.clear();
     for (const ProcedureStep &step :
          std::span(recorded.steps).first(journal.isOver() ? recorded.steps.size() : journal.step))
-        plan.steps.push_back(pastStep(step, own ? own.value().step(step.id) : nullptr));
+        plan.steps.push_back(pastStep(step, own ? own.value().step(former::successorOf(step.id)) : nullptr));
     if (!journal.isOver())
         std::ranges::move(stepsLeft(journal, own.value()), std::back_inserter(plan.steps));
-    return plan;
+    return journal.isOver() ? plan : former::withConversion(plan, journal.step, journal, file);
 }
 
 } // namespace rollcall

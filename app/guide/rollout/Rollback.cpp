@@ -6,6 +6,7 @@
 #include "base/JournalEnding.h"
 #include "guide/plan/LastingChanges.h"
 #include "guide/procedure/FirstStart.h"
+#include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/HostLock.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
@@ -99,6 +100,14 @@ bool isUndoneFirst(const ProcedureStep &step, const ProcedurePlan &plan)
            (step.traits.has(PlanTrait::ChangesAll) && std::ranges::none_of(plan.steps, stopsAll));
 }
 
+/// Whether this rollback has finished the way back of that step.
+bool isUndone(const QString &id, const RolloutState &rollback)
+{
+    const QString undo = QString(id).insert(id.lastIndexOf(u'.') + 1, u"undo-"_s);
+    return std::ranges::any_of(std::span(rollback.plan->steps).first(rollback.step),
+                               [&undo](const ProcedureStep &done) { return former::equalOf(done.id) == undo; });
+}
+
 /// Where this upgrade, or the one that it undoes, put its dump; empty if that was not seen.
 QString dumpOf(const RolloutState &state)
 {
@@ -154,9 +163,9 @@ static std::vector<GuideText> lossesIn(const RolloutState &state, const ClusterS
             losses.push_back(step->back.lost);
     }
     const ProcedureStep *first = firstStart::stepIn(*state.plan);
-    if (first && state.times[std::size_t(first - state.plan->steps.data())].begunAt.isValid())
-        std::ranges::copy(lastingChangesOf(*state.plan, schemaSince(state, cluster) != u"same"),
-                          std::back_inserter(losses));
+    const bool mayHaveMoved = schemaSince(state, cluster) != u"same";
+    if (first && (mayHaveMoved || state.times[std::size_t(first - state.plan->steps.data())].begunAt.isValid()))
+        std::ranges::copy(lastingChangesOf(*state.plan, mayHaveMoved), std::back_inserter(losses));
     return losses;
 }
 
@@ -185,11 +194,11 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
     const ProcedurePlan &plan = *state.plan;
     ProcedureRequest request = plan.request;
     if (!request.undo.isEmpty()) { // a rollback that was aborted: what is left of it
-        const std::size_t first = plan.step(u"schema"_s) ? 1 : 0;
-        request.undo = request.undo.mid(static_cast<qsizetype>(std::max(state.step, first) - first));
+        request.undo.removeIf([&state](const QString &id) { return isUndone(id, state); });
     } else {
         for (const ProcedureStep *step : stepsToUndo(state))
-            request.undo.append(step->id);
+            request.undo.append(former::successorOf(step->id));
+        request.undo.removeDuplicates();
         if (plan.kind().isUpgrade())
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
         if (const QString dump = dumpOf(state); !dump.isEmpty())
@@ -197,7 +206,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
         if (!lossesIn(state, cluster).empty())
             request.values.insert(u"hasLosses"_s, u"yes"_s);
         if (state.step < state.times.size() && state.times[state.step].begunAt.isValid())
-            request.values.insert(UnfinishedKey, plan.steps[state.step].id);
+            request.values.insert(UnfinishedKey, former::successorOf(plan.steps[state.step].id));
     }
     if (request.undo.isEmpty())
         return Error{u"rollback.nothing"_s, u"there is nothing to roll back"_s};
@@ -224,7 +233,8 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
     open.phase = RolloutPhase::Entering;
     if (Result<ProcedurePlan> own = ownPlanFor(open, *cluster.file); !own)
         return own;
-    return ProcedureBook::builtIn(plan.product).value().plan(*cluster.file, request);
+    const Result<ProcedurePlan> back = ProcedureBook::builtIn(plan.product).value().plan(*cluster.file, request);
+    return back ? former::withConversion(back.value(), 0, state, *cluster.file) : back;
 }
 
 static GuideText noticeOf(const QString &schema)
@@ -263,11 +273,8 @@ std::vector<GuideText> lossNotices(const ProcedurePlan &plan)
     }
     if (!values.contains(u"schema"_s))
         return {};
-    const bool mayHaveMoved = values[u"schema"_s] != u"same";
-    const bool hasLosses = values.contains(u"hasLosses"_s); // releases before 0.4 did not note that
-    if (std::vector<GuideText> changes = lastingChangesOf(plan, mayHaveMoved);
-        hasLosses || (mayHaveMoved && !changes.empty()))
-        return changes;
+    if (values.contains(u"hasLosses"_s))
+        return lastingChangesOf(plan, values[u"schema"_s] != u"same");
     return {{QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Nothing is lost."))}};
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/RolloutState.h"
 
+#include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/OwnPlan.h"
 
 #include <algorithm>
@@ -250,6 +251,7 @@ Result<RolloutState> rolloutFrom(const std::vector<QJsonObject> &entries)
     }
     if (!state.plan)
         return Error{u"journal.malformed"_s, u"the journal is empty"_s};
+    state.plan = former::migrated(state);
     return state;
 }
 

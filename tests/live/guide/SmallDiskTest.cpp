@@ -62,19 +62,5 @@ TEST(OnASmallDisk, TooLittleRoomIsFoundBeforeAnythingStops)
     });
 }
 
-TEST(OnASmallDisk, WhatAnEarlierReleaseFilledItWithIsRemoved)
-{
-    SmallDisk::run([](const SmallDisk &disk) {
-        CrowdedServer server(disk);
-        const qint64 room = server.room();
-        server.run(u"cp -a 'opt/matter most' 'opt/matter most-back-10.11.2.part'; true"_s);
-        ASSERT_EQ(server.room(), 0);
-        server.m_request.values.insert(FormerKey, u"yes"_s);
-        server.run(server.plan().step(u"app1.replace"_s)->back.commands, u"app1"_s);
-        EXPECT_EQ(server.room(), room);
-        EXPECT_TRUE(server.files() == server.before);
-    });
-}
-
 } // namespace
 } // namespace rollcall

@@ -3,7 +3,9 @@
 // What a release's own commands left on a disk, half way, is finished or undone by today's.
 #include "StoredFixture.h"
 
-#include "guide/rollout/Rollout.h"
+#include "guide/rollout/Journal.h"
+#include "guide/rollout/OwnPlan.h"
+#include "guide/rollout/Rollback.h"
 #include "support/CommandBench.h"
 
 #include <QRegularExpression>
@@ -14,11 +16,35 @@ namespace {
 class FormerSteps : public StoredFixture, protected CommandBench
 {
 protected:
-    /// With the bench's folders, owner and download in place of the journal's.
-    void runHere(std::span<const ProcedureCommand> commands) const
+    FormerSteps()
+    {
+        m_file = cluster();
+        m_file.install = InstallSettings{
+            .kind = InstallSettings::Kind::Tarball, .path = path(u"opt/mattermost"_s), .service = u"mattermost"_s};
+        m_request.values.insert(u"tar"_s, u"mattermost-10.12.0-linux-amd64.tar.gz"_s);
+    }
+
+    /// The half-done upgrade at the moment when it had begun this step, with the bench's folders and owner.
+    RolloutState interruptedIn(const QString &step) const
+    {
+        std::vector<QJsonObject> entries = Journal::read(files.copy(u"half-done.journal"_s)).value();
+        const auto last = std::ranges::find_if(entries, [&step](const QJsonObject &each) {
+            return each[u"event"] == "begun"_L1 && each[u"step"] == step;
+        });
+        entries.erase(last + 1, entries.end());
+        RolloutState state = rolloutFrom(entries).value();
+        auto plan = std::make_shared<ProcedurePlan>(*state.plan);
+        plan->request.values.insert(m_request.values);
+        state.plan = plan;
+        return state;
+    }
+
+    /// Runs the release's commands with the bench's folders, owner and download in place of the journal's.
+    void runFormer(std::span<const ProcedureCommand> commands)
     {
         static const QRegularExpression Archive(uR"(mattermost-[\d.]+-linux)"_s);
         static const QRegularExpression Downloads(uR"((?<= )/tmp\b)"_s);
+        m_mayFail = true;
         for (const ProcedureCommand &command : commands) {
             QString text = command.run;
             text.replace(Downloads, path(u"down"_s)).replace(u"/opt/mattermost"_s, path(u"opt/mattermost"_s));
@@ -27,45 +53,95 @@ protected:
             if (command.host == u"node1" && !text.contains(u"wget ") && !text.contains(u"sha256sum "))
                 run(text);
         }
+        m_mayFail = false;
+    }
+
+    /// Installs anew, and lets the release replace the program until the command after the first `done` fails.
+    QMap<QString, QByteArray> replaceAsFormer(const ProcedurePlan &former, std::size_t done)
+    {
+        run(u"rm -rf opt/* storage down/* state units"_s);
+        packRelease();
+        install();
+        run(u"mv 'opt/matter most' opt/mattermost && cp mirror/* down/"_s);
+        QMap<QString, QByteArray> before = program();
+        const std::span commands(former.step(u"node1.replace"_s)->commands);
+        runFormer(former.step(u"all.prepare"_s)->commands);
+        runFormer(commands.first(done));
+        for (const QString &name : {u"cp"_s, u"mv"_s})
+            CommandBench::program(name, "exit 1\n");
+        runFormer(commands.subspan(done).first(done < commands.size() ? 1 : 0));
+        run(u"rm bin/cp bin/mv"_s);
+        return before;
+    }
+
+    /// The commands on node1 of the steps from `first` on.
+    void follow(const ProcedurePlan &plan, std::size_t first) const
+    {
+        for (const ProcedureStep &step : std::span(plan.steps).subspan(first))
+            run(step.commands, u"node1"_s);
+    }
+    void rollBack(const RolloutState &state) const
+    {
+        ClusterState now;
+        now.file = std::make_shared<const ClusterFile>(m_file);
+        const Result<ProcedurePlan> back = planRollback(state, now);
+        ASSERT_TRUE(back.ok()) << back.error().message.toStdString();
+        follow(back.value(), 0);
+    }
+
+    QMap<QString, QByteArray> program() const
+    {
+        QMap<QString, QByteArray> found = installation(u"opt/mattermost"_s);
+        found.removeIf([](const auto &file) { return file.key().endsWith(u"/.keep"); }); // some copied the vendor's
+        return found;
+    }
+    void expectUpgraded() const
+    {
+        EXPECT_EQ(content(u"opt/mattermost/bin/mattermost"_s), server("10.12.0"));
+        EXPECT_EQ(content(u"opt/mattermost/client/root.html"_s), "new");
+        EXPECT_EQ(content(u"opt/mattermost/client/only-old.js"_s), "MISSING");
+        EXPECT_EQ(content(u"opt/mattermost/client/plugins/jitsi/main.js"_s), "plugin");
+        EXPECT_EQ(content(u"opt/mattermost/config/config.json"_s), "ours");
     }
 };
-INSTANTIATE_TEST_SUITE_P(Release, FormerSteps, testing::ValuesIn(releasesSince("0.1.0", "0.6.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, FormerSteps, testing::ValuesIn(releases()), releaseName);
 
 TEST_P(FormerSteps, ASwitchThatWasCutOffIsFinishedOrUndone)
 {
-    const QString journal = files.copy(u"half-done.journal"_s);
-    const auto former = rolloutFrom(Journal::read(journal).value()).value().plan;
-    const auto rollout = Rollout::continueFrom(journal, cluster(), clock, {});
-    const ProcedurePlan own =
-        ProcedureBook::builtIn(u"mattermost"_s).value().plan(cluster(), rollout.value()->state().plan->request).value();
-    const std::span was(former->step(u"node1.replace"_s)->commands);
-    const ProcedureStep &step = *own.step(u"node1.replace"_s);
-
-    for (std::size_t done = 0; done < was.size(); ++done) {
+    const RolloutState state = interruptedIn(u"node1.replace"_s);
+    const ProcedurePlan own = ownPlanFor(state, m_file).value();
+    for (std::size_t done = 0; done <= state.current()->commands.size(); ++done) {
         for (const bool finishes : {true, false}) {
-            run(u"rm -rf opt/* storage down/*"_s);
-            packRelease();
-            install();
-            run(u"mv 'opt/matter most' opt/mattermost"_s);
-            const QMap<QString, QByteArray> before = installation(u"opt/mattermost"_s);
-            m_mayFail = true;
-            runHere(former->step(u"all.prepare"_s)->commands);
-            runHere(was.first(done));
-            program(u"cp"_s, "exit 1\n");
-            runHere(was.subspan(done, 1));
-            run(u"rm bin/cp"_s);
-            m_mayFail = false;
+            SCOPED_TRACE(testing::Message() << done << (finishes ? " finished" : " undone"));
+            const QMap<QString, QByteArray> before = replaceAsFormer(*state.plan, done);
             if (finishes) {
-                runHere(step.commands);
-                EXPECT_EQ(content(u"opt/mattermost/bin/mattermost"_s), server("10.12.0")) << done;
-                EXPECT_EQ(content(u"opt/mattermost/client/root.html"_s), "new") << done;
+                follow(own, state.step);
+                expectUpgraded();
+                EXPECT_TRUE(tree(u"down"_s).isEmpty());
             }
-            runHere(step.back.commands);
-            QMap<QString, QByteArray> after = installation(u"opt/mattermost"_s);
-            after.removeIf([](const auto &file) { return file.key().endsWith(u"/.keep"); }); // some copied the vendor's
-            EXPECT_EQ(after, before) << done;
+            rollBack(state);
+            EXPECT_EQ(program(), before);
+            EXPECT_TRUE(tree(u"down"_s).isEmpty());
         }
     }
+}
+
+TEST_P(FormerSteps, ANodeThatWasUpgradedStaysSoUntilItIsRolledBack)
+{
+    const RolloutState state = interruptedIn(u"node1.start"_s);
+    const auto before = replaceAsFormer(*state.plan, state.plan->step(u"node1.replace"_s)->commands.size());
+    follow(ownPlanFor(state, m_file).value(), state.step);
+    expectUpgraded();
+    rollBack(state);
+    EXPECT_EQ(program(), before);
+}
+
+TEST_P(FormerSteps, ANodeThatWasOnlyPreparedIsUpgraded)
+{
+    const RolloutState state = interruptedIn(u"node1.drain"_s);
+    replaceAsFormer(*state.plan, 0);
+    follow(ownPlanFor(state, m_file).value(), state.step);
+    expectUpgraded();
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "Shape.h"
 #include "StoredFixture.h"
 
+#include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Rollout.h"
@@ -37,7 +38,8 @@ protected:
         ASSERT_NE(state.current(), nullptr);
         EXPECT_EQ(state.current()->id, step);
         for (const ProcedureStep &each : before.plan->steps)
-            EXPECT_EQ(std::ranges::count(state.plan->steps, each.id, &ProcedureStep::id), 1) << each.id.toStdString();
+            EXPECT_EQ(std::ranges::count(state.plan->steps, former::successorOf(each.id), &ProcedureStep::id), 1)
+                << each.id.toStdString();
     }
 
     /// What a process that was killed has left.
@@ -93,6 +95,35 @@ protected:
                 EXPECT_GT(std::ranges::count(step->commands, command.host, &ProcedureCommand::host), 0)
                     << before.id.toStdString();
         }
+    }
+
+    struct Ways
+    {
+        QStringList on;   ///< the names of the steps that are left
+        QStringList back; ///< those of its rollback
+        QString commands; ///< of both
+    };
+    Ways waysFrom(const QString &journal, const ClusterFile &file)
+    {
+        ClusterState now;
+        now.file = std::make_shared<const ClusterFile>(file);
+        const auto rollout = Rollout::continueFrom(files.copy(journal + u".journal"_s), file, clock, {});
+        const Result<ProcedurePlan> back = rollout ? planRollback(rollout.value()->state(), now) : rollout.error();
+        if (!back) {
+            ADD_FAILURE() << back.error().message.toStdString();
+            return {};
+        }
+        const RolloutState &state = rollout.value()->state();
+        Ways ways;
+        const auto add = [&ways](QStringList &names, std::span<const ProcedureStep> steps) {
+            for (const ProcedureStep &step : steps) {
+                names.append(step.name());
+                ways.commands += commandsOf(step).join(u'\n');
+            }
+        };
+        add(ways.on, std::span(state.plan->steps).subspan(state.step));
+        add(ways.back, back.value().steps);
+        return ways;
     }
 
     static QStringList commandsOf(const ProcedureStep &step)
@@ -180,7 +211,12 @@ TEST_P(RealJournals, ARealJournalOpensWithOtherCommandsWhereverItWasCut)
         ASSERT_TRUE(rollout.ok()) << rollout.error().message.toStdString();
         const RolloutState &state = rollout.value()->state();
         EXPECT_EQ(state.step, before.step);
-        EXPECT_TRUE(state.times == before.times);
+        std::vector<RolloutState::StepTimes> times;
+        for (std::size_t i = 0; i < state.times.size(); ++i) {
+            if (state.plan->steps[i].name() != u"convert-leftovers")
+                times.push_back(state.times[i]);
+        }
+        EXPECT_TRUE(times == before.times);
         EXPECT_FALSE(QJsonDocument(state.plan->toJson()).toJson().contains("nginx -t"));
         if (!state.isOver()) {
             EXPECT_EQ(guide_sections::step(*rollout.value(), clock.now()).at(1).id, u"changed");
@@ -301,14 +337,14 @@ TEST_P(JournalsSince030, GoroutinesAreSavedWithEveryKey)
 TEST_P(JournalsOf050, AHalfDoneUpgradeOfTarballsGoesOnOrBack)
 {
     const ClusterFile file = cluster(u"tarball.json"_s);
-    expectResumed(u"tarball.journal"_s, file, u"node2.replace"_s);
-    expectStillToRun(u"tarball"_s, {u"/srv/mattermost"_s, u"chat:services"_s, u"systemctl stop chat"_s});
+    expectResumed(u"tarball.journal"_s, file, u"all.convert-leftovers"_s);
+    expectStillToRun(u"tarball"_s, {u"/srv/mattermost"_s, u"user='chat'"_s, u"systemctl stop chat"_s});
     const PlannedWork work = workLeftIn(u"tarball.work.json"_s, file);
     EXPECT_EQ(namesIn(work.works), QStringList{u"node2"_s});
     EXPECT_EQ(work.upgrade.value_or(PlannedWork::Upgrade()).to, u"11.7.9"_s);
 
     expectRolledBack(u"tarball"_s);
-    expectResumed(u"tarball-rollback.journal"_s, file, u"node2.undo-replace"_s);
+    expectResumed(u"tarball-rollback.journal"_s, file, u"all.convert-leftovers"_s);
 }
 
 TEST_P(JournalsOf050, HalfDoneMaintenanceGoesOnOrBack)
@@ -337,6 +373,53 @@ TEST_P(JournalsOf050, AHalfDoneUpgradeOfGitLabGoesOnOrBack)
     expectRolledBack(u"gitlab"_s, {u"gl1.roll-first"_s, u"gl2.drain"_s, u"praefect1.roll-storage"_s,
                                    u"gitaly2.roll-storage"_s, u"gitaly1.roll-storage"_s});
     expectResumed(u"gitlab-rollback.journal"_s, file, u"gl2.undo-drain"_s);
+}
+
+using JournalsOf060 = Journals;
+INSTANTIATE_TEST_SUITE_P(Release, JournalsOf060, testing::Values(releaseNamed("0.6.0")), releaseName);
+
+TEST_P(JournalsOf060, AHalfDoneRunGoesOnOrBack)
+{
+    const Ways ways = waysFrom(u"run"_s, cluster(u"server.json"_s));
+    EXPECT_EQ(ways.on.join(u' '), u"replace start soak verify convert-leftovers tidy");
+    EXPECT_EQ(ways.back.join(u' '), u"undo-replace undo-stop-all convert-leftovers undo-prepare verify-back");
+}
+
+TEST_P(JournalsOf060, ARestoreKeepsTheNamesOfItsDatabases)
+{
+    const Ways cut = waysFrom(u"restore"_s, cluster(u"server.json"_s));
+    EXPECT_EQ(cut.on.join(u' '), u"switch-to-backup start-restored prove-restore verify-running");
+    EXPECT_EQ(cut.back.join(u' '), u"undo-switch-to-backup undo-stop-all verify-back");
+    const Ways finished = waysFrom(u"restore-finished"_s, cluster(u"server.json"_s));
+    EXPECT_EQ(finished.back.join(u' '), u"undo-start-restored undo-switch-to-backup undo-stop-all verify-back");
+    for (const QString &commands : {cut.commands, finished.commands}) {
+        EXPECT_TRUE(commands.contains(u"incoming='mattermost_before_20270105T185813Z'"));
+        EXPECT_TRUE(commands.contains(u"outgoing='mattermost_restored_20270105T185813Z'"));
+    }
+}
+
+TEST_P(JournalsOf060, TheCopyOfADatabaseIsPartOfItsSwitch)
+{
+    for (const QString &journal : {u"database-copying"_s, u"database-copied"_s}) {
+        const Ways ways = waysFrom(journal, cluster(u"server.json"_s));
+        EXPECT_EQ(ways.on.join(u' '), u"switch-database start-on-copy prove-database verify-running");
+        EXPECT_EQ(ways.back.join(u' '), u"undo-switch-database undo-stop-all verify-back");
+        EXPECT_TRUE(ways.commands.contains(u"new_cluster='main_20270105T185847Z'"));
+    }
+    EXPECT_EQ(waysFrom(u"database-finished"_s, cluster(u"server.json"_s)).back.join(u' '),
+              u"undo-start-on-copy undo-switch-database undo-stop-all verify-back");
+}
+
+TEST_P(JournalsOf060, ACopyInAContainerKeepsItsName)
+{
+    ClusterFile file = cluster(u"server.json"_s);
+    file.name = rolloutFrom(Journal::read(files.copy(u"compose-database.journal"_s)).value()).value().plan->cluster;
+    file.install = InstallSettings{.kind = InstallSettings::Kind::Docker, .service = u"mattermost"_s};
+    file.install->composeFiles = {u"/opt/mattermost-docker/docker-compose.yml"_s};
+    const Ways ways = waysFrom(u"compose-database"_s, file);
+    EXPECT_EQ(ways.on.value(0), u"switch-database");
+    EXPECT_EQ(ways.back.join(u' '), u"undo-switch-database undo-stop-all verify-back");
+    EXPECT_TRUE(ways.commands.contains(u"container='postgres-20270105T185756Z'"));
 }
 
 } // namespace

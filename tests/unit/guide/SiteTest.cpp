@@ -5,6 +5,7 @@
 #include "RolloutBench.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanWording.h"
+#include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/Rollback.h"
 
@@ -241,9 +242,10 @@ TEST(OnlyWhatApplies, OneServersProxyKeepsRunningUnlessAnEarlierReleaseStoppedIt
     EXPECT_EQ(cutOff.join(u' '), u"stop-all replace start");
 
     ProcedurePlan former = site.steps();
-    former.request.values.remove(FormerKey);
+    former.request.values.remove(RevisionKey);
     RolloutState journal{.plan = std::make_shared<const ProcedurePlan>(former)};
     journal.times.resize(former.steps.size());
+    journal.plan = former::migrated(journal);
     EXPECT_NE(ownPlanFor(journal, *site.made.file).value().step(u"app1.start-proxy"_s), nullptr);
 }
 
