@@ -1605,6 +1605,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Service in Compose</source>
         <translation>Dienst in Compose</translation>
     </message>
+    <message>
+        <source>the name of a Compose project</source>
+        <translation>der Name eines Compose-Projekts</translation>
+    </message>
+    <message>
+        <source>Compose project</source>
+        <translation>Compose-Projekt</translation>
+    </message>
+    <message>
+        <source>Compose env file</source>
+        <translation>Env-Datei für Compose</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3031,6 +3043,61 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>GuideKept</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: the database %2</source>
+        <translation>%1: Datenbank %2</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>Nicht gelesen: %1</translation>
+    </message>
+    <message>
+        <source>Check the hosts over ssh</source>
+        <translation>Hosts über ssh prüfen</translation>
+    </message>
+    <message>
+        <source>Read the List over ssh…</source>
+        <translation>Liste über ssh lesen…</translation>
+    </message>
+    <message>
+        <source>Without ssh: run a script that changes nothing, and paste what it prints</source>
+        <translation>Ohne ssh: ein Skript ausführen, das nichts ändert, und seine Ausgabe einfügen</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>Ausgabe von %1</translation>
+    </message>
+    <message>
+        <source>Use for the List</source>
+        <translation>Für die Liste nutzen</translation>
+    </message>
+    <message>
+        <source>Can be deleted</source>
+        <translation>Kann gelöscht werden</translation>
+    </message>
+    <message>
+        <source>Still needed</source>
+        <translation>Wird noch gebraucht</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Nichts.</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Jetzt prüfen</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>Alle Schritte und Befehle (%1)</translation>
+    </message>
+</context>
+<context>
     <name>GuideOutlook</name>
     <message>
         <source>Docker Compose, container %1</source>
@@ -3638,6 +3705,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Check Now</source>
         <translation>Jetzt prüfen</translation>
     </message>
+    <message>
+        <source>What was compared</source>
+        <translation>Was verglichen wurde</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3803,6 +3874,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Restore a backup</source>
         <translation>Sicherung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation>Aufräumen</translation>
     </message>
 </context>
 <context>
@@ -15695,14 +15770,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Einstellung ändern, sofern genug Replikate streamen.</translation>
     </message>
     <message>
-        <source>Check that the dump can be read.</source>
-        <translation>Prüfen, ob der Dump lesbar ist.</translation>
-    </message>
-    <message>
-        <source>Check that the new program runs on this machine.</source>
-        <translation>Prüfen, ob das neue Programm auf diesem Rechner läuft.</translation>
-    </message>
-    <message>
         <source>Copy the configuration.</source>
         <translation>Konfiguration kopieren.</translation>
     </message>
@@ -18439,14 +18506,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>den Proxy alle Anfragen protokollieren lassen oder proxy.accessLog setzen</translation>
     </message>
     <message>
-        <source>Check that there is room for both versions of the program.</source>
-        <translation>Prüfen, ob Platz für beide Versionen des Programms ist.</translation>
-    </message>
-    <message>
-        <source>Delete what an earlier attempt left half done.</source>
-        <translation>Reste eines früheren Versuchs löschen.</translation>
-    </message>
-    <message>
         <source>Give Rollcall the token of a bot account, or turn the canary off.</source>
         <translation>Geben Sie Rollcall das Token eines Bot-Kontos, oder schalten Sie den Canary aus.</translation>
     </message>
@@ -18650,16 +18709,8 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Prüfen, ob das alte Programm noch da ist.</translation>
     </message>
     <message>
-        <source>Check that the unit and the folder exist.</source>
-        <translation>Prüfen, ob es die Unit und den Ordner gibt.</translation>
-    </message>
-    <message>
         <source>Delete the unfinished backup. Complete ones stay.</source>
         <translation>Die unfertige Sicherung löschen. Vollständige bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>Download the running version too, for a rollback.</source>
-        <translation>Für einen Rollback auch die laufende Version herunterladen.</translation>
     </message>
     <message>
         <source>Downloading and unpacking take time, but do not disturb users.</source>
@@ -18670,32 +18721,12 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>{from} wieder auf {nodes} installieren. Konfiguration und Datenbank bleiben unverändert.</translation>
     </message>
     <message>
-        <source>Keep only the program, with the rights of the old one.</source>
-        <translation>Nur das Programm behalten, mit den Rechten des alten.</translation>
-    </message>
-    <message>
         <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
         <translation>Heben Sie die alte Version und den Dump ein paar Tage auf; der Rest wird nicht mehr gebraucht.</translation>
     </message>
     <message>
-        <source>Make it ready for the switch, unless that has been done.</source>
-        <translation>Für den Wechsel bereitlegen, sofern er nicht schon erfolgt ist.</translation>
-    </message>
-    <message>
         <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
         <translation>Mattermost migriert die Datenbank, bevor es seinen Port öffnet. Bis dahin lehnt es Verbindungen ab; das ist kein Fehler.</translation>
-    </message>
-    <message>
-        <source>Move the new program in.</source>
-        <translation>Das neue Programm an seinen Platz verschieben.</translation>
-    </message>
-    <message>
-        <source>Move the new program out, if it is in place.</source>
-        <translation>Das neue Programm beiseiteschieben, falls es an seinem Platz liegt.</translation>
-    </message>
-    <message>
-        <source>Move the old program aside.</source>
-        <translation>Das alte Programm beiseiteschieben.</translation>
     </message>
     <message>
         <source>Move the old program back.</source>
@@ -18704,10 +18735,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
         <translation>Kein Befehl schlägt fehl, und mattermost version nennt {to}. Läuft es nicht, prüfen Sie install.arch und die Version der glibc.</translation>
-    </message>
-    <message>
-        <source>Only the dump lets you go back to the database as it is now.</source>
-        <translation>Nur mit dem Dump kommen Sie zum jetzigen Stand der Datenbank zurück.</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
@@ -18734,20 +18761,12 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Das ist erst erledigt, wenn Rollcall den Server gesund und wie geplant gesehen hat.</translation>
     </message>
     <message>
-        <source>Undo the copying that an earlier version of Rollcall began.</source>
-        <translation>Das Kopieren rückgängig machen, das eine frühere Version von Rollcall begonnen hat.</translation>
-    </message>
-    <message>
         <source>Unpack it beside the running program.</source>
         <translation>Neben dem laufenden Programm entpacken.</translation>
     </message>
     <message>
         <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
         <translation>grep nennt die Datenbank und ihre Beiträge und endet mit „Dump completed“.</translation>
-    </message>
-    <message>
-        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore nennt die Datenbank und ihre Beiträge. Die letzte Zeile lautet „The whole dump was read.“</translation>
     </message>
     <message>
         <source>{to} needs PostgreSQL {postgres} or later.</source>
@@ -19885,14 +19904,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Eine beschädigte oder unpassende Sicherung fällt auf, bevor sich etwas ändert.</translation>
     </message>
     <message>
-        <source>A full disk could stop the server or its database.</source>
-        <translation>Ein voller Datenträger könnte den Server oder seine Datenbank zum Stillstand bringen.</translation>
-    </message>
-    <message>
-        <source>Query the server that Mattermost will connect to.</source>
-        <translation>Den Server abfragen, mit dem sich Mattermost verbinden wird.</translation>
-    </message>
-    <message>
         <source>Back up to {backupFolder}</source>
         <translation>In {backupFolder} sichern</translation>
     </message>
@@ -19901,64 +19912,12 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Einstellungen, die Zugriffsregeln und das Recht zum Anlegen von Tabellen übernehmen.</translation>
     </message>
     <message>
-        <source>Check for python3, which merges the settings.</source>
-        <translation>Prüfen, ob python3 vorhanden ist, das die Einstellungen zusammenführt.</translation>
-    </message>
-    <message>
-        <source>Check that the Compose files take the image and the folder from .env.</source>
-        <translation>Prüfen, ob die Compose-Dateien das Image und den Ordner aus .env übernehmen.</translation>
-    </message>
-    <message>
-        <source>Check that the backup is not from a newer version.</source>
-        <translation>Sicherstellen, dass die Sicherung nicht von einer neueren Version stammt.</translation>
-    </message>
-    <message>
-        <source>Check that the configuration is kept in the same way.</source>
-        <translation>Prüfen, ob die Konfiguration auf dieselbe Weise gespeichert ist.</translation>
-    </message>
-    <message>
-        <source>Check that the database has not been switched again since.</source>
-        <translation>Sicherstellen, dass die Datenbank seither nicht erneut umgestellt wurde.</translation>
-    </message>
-    <message>
         <source>Check that the earlier data is still there.</source>
         <translation>Prüfen, ob die früheren Daten noch vorhanden sind.</translation>
     </message>
     <message>
-        <source>Check that the folder of the uploads exists.</source>
-        <translation>Prüfen, ob der Ordner der Uploads existiert.</translation>
-    </message>
-    <message>
-        <source>Check that the server is the one in the plan.</source>
-        <translation>Prüfen, ob es der Server aus dem Plan ist.</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a copy.</source>
-        <translation>Prüfen, ob Platz für eine Kopie ist.</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a second database.</source>
-        <translation>Prüfen, ob Platz für eine zweite Datenbank ist.</translation>
-    </message>
-    <message>
-        <source>Check that there is room in {backupFolder}</source>
-        <translation>Prüfen, ob in {backupFolder} Platz ist</translation>
-    </message>
-    <message>
-        <source>Check that this is a single server.</source>
-        <translation>Prüfen, ob dies ein Einzelserver ist.</translation>
-    </message>
-    <message>
         <source>Check the backup</source>
         <translation>Sicherung prüfen</translation>
-    </message>
-    <message>
-        <source>Compare the size of the backup with the free space.</source>
-        <translation>Die Größe der Sicherung mit dem freien Platz vergleichen.</translation>
-    </message>
-    <message>
-        <source>Compare the size of the database with the free space.</source>
-        <translation>Die Größe der Datenbank mit dem freien Platz vergleichen.</translation>
     </message>
     <message>
         <source>Confirm where the files are</source>
@@ -19973,20 +19932,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Compose-Dateien und .env kopieren.</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
-        <translation>Daten nach PostgreSQL {pgTo} kopieren und die Zeilenzahl jeder Tabelle vergleichen</translation>
-    </message>
-    <message>
         <source>Copy the files. They may change during the copy.</source>
         <translation>Die Dateien kopieren. Ändern sich dabei welche, ist das kein Fehler.</translation>
-    </message>
-    <message>
-        <source>Copy with pg_upgrade, and count the rows before and after.</source>
-        <translation>Mit pg_upgrade kopieren und die Zeilen vorher und nachher zählen.</translation>
-    </message>
-    <message>
-        <source>Count the rows on both servers.</source>
-        <translation>Die Zeilen auf beiden Servern zählen.</translation>
     </message>
     <message>
         <source>Count what users would lose.</source>
@@ -19995,10 +19942,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Decide whether to switch to the backup</source>
         <translation>Über die Umstellung auf die Sicherung entscheiden</translation>
-    </message>
-    <message>
-        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
-        <translation>Die Kopie löschen, die niemand benutzt hat. PostgreSQL {pgTo} bleibt installiert.</translation>
     </message>
     <message>
         <source>Delete the restored copy, which nobody has used.</source>
@@ -20013,16 +19956,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Unbenutzte Kopie löschen</translation>
     </message>
     <message>
-        <source>Stop the container that made the copy.</source>
-        <translation>Den Container beenden, der die Kopie erstellt hat.</translation>
-    </message>
-    <message>
         <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>Alles wird auf den Stand der Sicherung zurückgesetzt, auch Bearbeitungen, Löschungen und Passwörter.</translation>
-    </message>
-    <message>
-        <source>Gather the statistics for fast queries.</source>
-        <translation>Statistiken für schnelle Abfragen erheben.</translation>
     </message>
     <message>
         <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
@@ -20031,14 +19966,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Give other roles the rights that they have now.</source>
         <translation>Anderen Rollen ihre bisherigen Rechte geben.</translation>
-    </message>
-    <message>
-        <source>Give the new server the port of the old one.</source>
-        <translation>Dem neuen Server den Port des alten geben.</translation>
-    </message>
-    <message>
-        <source>Give the old server its port back, and start it.</source>
-        <translation>Dem alten Server seinen Port zurückgeben und ihn starten.</translation>
     </message>
     <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
@@ -20089,40 +20016,16 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die wiederhergestellten Dateien beiseitelegen und die früheren zurückverschieben.</translation>
     </message>
     <message>
-        <source>Note it as the last backup of this installation.</source>
-        <translation>Als letzte Sicherung dieser Installation vermerken.</translation>
-    </message>
-    <message>
         <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
         <translation>Fügen Sie die Ausgabe des letzten Befehls ein. Oder bestätigen Sie, dass alle Befehle erfolgreich waren.</translation>
-    </message>
-    <message>
-        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
-        <translation>Fügen Sie die Ausgabe der letzten beiden Befehle ein. Oder bestätigen Sie, dass beide erfolgreich waren.</translation>
-    </message>
-    <message>
-        <source>Paste the output. Or confirm that the row counts match for every table.</source>
-        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass die Zeilenzahl bei jeder Tabelle übereinstimmt.</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
         <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass die Datenbank mit PostgreSQL {pgTo} läuft.</translation>
     </message>
     <message>
-        <source>Point .env at the new image and the copy, and start the database.</source>
-        <translation>In .env das neue Image und die Kopie eintragen und die Datenbank starten.</translation>
-    </message>
-    <message>
         <source>Pull the new image.</source>
         <translation>Das neue Image herunterladen.</translation>
-    </message>
-    <message>
-        <source>Put the old lines back into .env, and start the database.</source>
-        <translation>Die alten Zeilen wieder in .env eintragen und die Datenbank starten.</translation>
-    </message>
-    <message>
-        <source>Read each archive to its end.</source>
-        <translation>Jedes Archiv bis zum Ende lesen.</translation>
     </message>
     <message>
         <source>Read the whole dump.</source>
@@ -20141,14 +20044,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollcall konnte das nicht auslesen, daher verwenden die Schritte die üblichen Ordner.</translation>
     </message>
     <message>
-        <source>Start the new version beside the old one.</source>
-        <translation>Die neue Version neben der alten starten.</translation>
-    </message>
-    <message>
-        <source>Stop the new server, and keep it from starting at boot.</source>
-        <translation>Den neuen Server stoppen und seinen Start beim Booten verhindern.</translation>
-    </message>
-    <message>
         <source>Swap the databases in one transaction.</source>
         <translation>Die Datenbanken in einer einzigen Transaktion tauschen.</translation>
     </message>
@@ -20161,16 +20056,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Wieder auf die früheren Daten umstellen</translation>
     </message>
     <message>
-        <source>Switch to PostgreSQL {pgTo}</source>
-        <translation>Auf PostgreSQL {pgTo} umstellen</translation>
-    </message>
-    <message>
         <source>Switch to the restored data, and keep what it replaces</source>
         <translation>Auf die wiederhergestellten Daten umstellen und die bisherigen behalten</translation>
-    </message>
-    <message>
-        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
-        <translation>Die Kopie wird in {newDbFolder} angelegt. Die alten Daten in {dbFolder} werden nur gelesen.</translation>
     </message>
     <message>
         <source>The last line shows how much is missing from the backup.</source>
@@ -20183,18 +20070,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>The last line is the version of PostgreSQL.</source>
         <translation>Die letzte Zeile ist die Version von PostgreSQL.</translation>
-    </message>
-    <message>
-        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
-        <translation>Die Zeilen „The whole dump was read.“ und „Every archive was read.“</translation>
-    </message>
-    <message>
-        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
-        <translation>Die Anzahl der Tabellen und „The row counts match for every table.“</translation>
-    </message>
-    <message>
-        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
-        <translation>Der alte Server wird gestoppt. Seine Daten bleiben in {dbFolder}, bis Sie sie löschen.</translation>
     </message>
     <message>
         <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
@@ -20300,22 +20175,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
         <translation>Rollcall hat die Datenbank nicht auf dem Host des Servers gefunden. Damit es die Befehle für die Datenbank ausführen kann, setzen Sie ssh.database in der Cluster-Datei.</translation>
-    </message>
-    <message>
-        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
-        <translation>Prüfen, ob seitdem keine Sicherung wiederhergestellt wurde, denn deren Dateien würden nicht zu den alten Daten passen.</translation>
-    </message>
-    <message>
-        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
-        <translation>Prüfen, ob kein Link hinausführt, denn eine Sicherung enthielte nur den Link.</translation>
-    </message>
-    <message>
-        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
-        <translation>Prüfen, ob in den Ordnern nichts eingehängt ist, denn es ließe sich nicht beiseiteschieben.</translation>
-    </message>
-    <message>
-        <source>Check that the database exists.</source>
-        <translation>Prüfen, ob die Datenbank existiert.</translation>
     </message>
     <message>
         <source>Confirm which database is meant</source>
@@ -20666,6 +20525,444 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
         <translation>Aktivieren Sie pausierte Runner wieder. Testen Sie dann Anmeldung, Klonen und Push. Falls Sie /etc/gitlab/skip-auto-backup angelegt haben, entfernen Sie die Datei jetzt.</translation>
+    </message>
+    <message>
+        <source>This backup has no uploads.</source>
+        <translation>Diese Sicherung enthält keine Uploads.</translation>
+    </message>
+    <message>
+        <source>The backup has no uploads, so the current ones stay as they are.</source>
+        <translation>Die Sicherung enthält keine Uploads, daher bleiben die jetzigen unverändert.</translation>
+    </message>
+    <message>
+        <source>Uploads that exist, but were left out: {lost} of {named}.</source>
+        <translation>Vorhandene, aber nicht gesicherte Uploads: {lost} von {named}.</translation>
+    </message>
+    <message>
+        <source>The newest upload that the database names is not in this folder, so it may be the wrong one.</source>
+        <translation>Der neueste in der Datenbank verzeichnete Upload liegt nicht in diesem Ordner. Möglicherweise ist es der falsche Ordner.</translation>
+    </message>
+    <message>
+        <source>The backup lacks the newest upload that its database names. To keep the current uploads, restore only its database.dump.</source>
+        <translation>In der Sicherung fehlt der neueste Upload, den ihre Datenbank verzeichnet. Um die jetzigen Uploads zu behalten, stellen Sie nur ihre Datei database.dump wieder her.</translation>
+    </message>
+    <message>
+        <source>Uploads that the database names: {named}. Files: {stored}. They are on different hosts, so no names were compared.</source>
+        <translation>In der Datenbank verzeichnete Uploads: {named}. Dateien: {stored}. Sie liegen auf verschiedenen Hosts, daher wurden keine Namen verglichen.</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
+        <translation>Warnung: Nur für {found} von {named} Uploads ist die Datei vorhanden. Die übrigen fehlten schon beim Erstellen der Sicherung.</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads are in the backup.</source>
+        <translation>Die Sicherung enthält {found} von {named} Uploads.</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads have their file.</source>
+        <translation>Für {found} von {named} Uploads ist die Datei vorhanden.</translation>
+    </message>
+    <message>
+        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <translation>{uploads} Rollcall könnte die Sicherung hier nicht wiederherstellen, weil sich kein Superuser von PostgreSQL anmelden darf.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}, not {expected}.</source>
+        <translation>Die Datenbank läuft mit PostgreSQL {postgresql}, nicht mit {expected}.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}.</source>
+        <translation>Die Datenbank läuft mit PostgreSQL {postgresql}.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {postgresql} has the old server&apos;s rows ({rows}), tables ({tables}), roles ({roles}), extensions and settings. Nothing was written since the count.</source>
+        <translation>PostgreSQL {postgresql} hat die Zeilen ({rows}), Tabellen ({tables}), Rollen ({roles}), Erweiterungen und Einstellungen des alten Servers. Seit der Zählung wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Mattermost is not connected to this database. Check which one its data source names.</source>
+        <translation>Mattermost ist nicht mit dieser Datenbank verbunden. Prüfen Sie, welche in seiner Datenquelle steht.</translation>
+    </message>
+    <message>
+        <source>Files beside the configuration, such as certificates or variables, differ from those before the restore.</source>
+        <translation>Dateien neben der Konfiguration, etwa Zertifikate oder Variablen, weichen vom Stand vor der Wiederherstellung ab.</translation>
+    </message>
+    <message>
+        <source>The database takes a write. Connections to it: {connections}.</source>
+        <translation>Die Datenbank nimmt Schreibzugriffe an. Verbindungen zu ihr: {connections}.</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of the step&apos;s scripts.</source>
+        <translation>Das ist nicht die vollständige Ausgabe der Skripte dieses Schritts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has answered since its service was stopped.</source>
+        <translation>
+            <numerusform>{nodes} hat geantwortet, nachdem sein Dienst gestoppt wurde.</numerusform>
+            <numerusform>{nodes} haben geantwortet, nachdem ihre Dienste gestoppt wurden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The host of {nodes} has stopped the service.</source>
+        <translation>
+            <numerusform>Der Host von {nodes} hat den Dienst gestoppt.</numerusform>
+            <numerusform>Die Hosts von {nodes} haben den Dienst gestoppt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup</source>
+        <translation>Eine Sicherung</translation>
+    </message>
+    <message>
+        <source>Without it, the site cannot be restored to that time.</source>
+        <translation>Ohne sie lässt sich die Site nicht auf diesen Stand zurücksetzen.</translation>
+    </message>
+    <message>
+        <source>The data that a restore replaced</source>
+        <translation>Die Daten, die eine Wiederherstellung ersetzt hat</translation>
+    </message>
+    <message>
+        <source>Without it, that restore cannot be rolled back.</source>
+        <translation>Ohne sie lässt sich diese Wiederherstellung nicht zurückrollen.</translation>
+    </message>
+    <message>
+        <source>The data of a restore that was given up or rolled back</source>
+        <translation>Die Daten einer abgebrochenen oder zurückgerollten Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that rollback is lost.</source>
+        <translation>Ohne sie geht verloren, was Benutzer vor diesem Rollback geschrieben haben.</translation>
+    </message>
+    <message>
+        <source>The spare program of an upgrade</source>
+        <translation>Das bei einem Upgrade aufbewahrte Programm</translation>
+    </message>
+    <message>
+        <source>Without it, the upgrade from {from} to {to} cannot be rolled back.</source>
+        <translation>Ohne dieses Programm lässt sich das Upgrade von {from} auf {to} nicht zurückrollen.</translation>
+    </message>
+    <message>
+        <source>The copy that an upgrade of PostgreSQL made</source>
+        <translation>Die bei einem PostgreSQL-Upgrade erstellte Kopie</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that upgrade was rolled back is lost.</source>
+        <translation>Ohne sie geht verloren, was Benutzer vor dem Rollback dieses Upgrades geschrieben haben.</translation>
+    </message>
+    <message>
+        <source>The data from before an upgrade of PostgreSQL</source>
+        <translation>Die Daten von vor einem PostgreSQL-Upgrade</translation>
+    </message>
+    <message>
+        <source>Without it, that upgrade cannot be rolled back.</source>
+        <translation>Ohne sie lässt sich dieses Upgrade nicht zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Rollcall always keeps the newest full backup.</source>
+        <translation>Rollcall behält immer die neueste vollständige Sicherung.</translation>
+    </message>
+    <message>
+        <source>A switch was left half done, and needs it.</source>
+        <translation>Wird für eine nur halb erledigte Umstellung gebraucht.</translation>
+    </message>
+    <message>
+        <source>A procedure has locked {host}, or holds its server stopped. Finish or abort that first.</source>
+        <translation>Ein Verfahren hat {host} gesperrt oder hält den Server dort gestoppt. Schließen Sie es zuerst ab, oder beenden Sie es.</translation>
+    </message>
+    <message>
+        <source>Only {host} can tell whether it is the newest full backup.</source>
+        <translation>Nur auf {host} lässt sich feststellen, ob es die neueste vollständige Sicherung ist.</translation>
+    </message>
+    <message>
+        <source>It is in use.</source>
+        <translation>Wird gerade verwendet.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL could not be asked, so databases that a restore has kept are not listed.</source>
+        <translation>PostgreSQL ließ sich nicht abfragen, daher fehlen in der Liste die Datenbanken, die eine Wiederherstellung aufbewahrt hat.</translation>
+    </message>
+    <message>
+        <source>An unfinished procedure needs it. Finish or abort that first: {journal}</source>
+        <translation>Wird von einem nicht abgeschlossenen Verfahren gebraucht. Schließen Sie es zuerst ab, oder beenden Sie es: {journal}</translation>
+    </message>
+    <message>
+        <source>What is deleted cannot be brought back.</source>
+        <translation>Gelöschtes lässt sich nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>{service} on {node} was made with several env files, and these steps can pass on only one. Merge them, and create the container again.</source>
+        <translation>{service} auf {node} wurde mit mehreren Env-Dateien erstellt, diese Schritte können aber nur eine übergeben. Führen Sie die Dateien zusammen und erstellen Sie den Container neu.</translation>
+    </message>
+    <message>
+        <source>The Compose file has the mount for PostgreSQL 18 or later. Choose such a version.</source>
+        <translation>Die Compose-Datei enthält den Mount für PostgreSQL 18 oder neuer. Wählen Sie eine solche Version.</translation>
+    </message>
+    <message>
+        <source>These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has none. Follow Mattermost&apos;s page “Upgrade PostgreSQL” instead.</source>
+        <translation>Diese Schritte brauchen die PostgreSQL-Werkzeuge von Debian oder Ubuntu, die auf diesem Host fehlen. Folgen Sie stattdessen der Mattermost-Seite „Upgrade PostgreSQL“.</translation>
+    </message>
+    <message>
+        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
+        <translation>Im Ordner der Konfigurationsdatei liegt noch anderes, das eine Wiederherstellung ersetzen würde. Legen Sie die Datei in einen eigenen Ordner, oder stellen Sie nur database.dump wieder her.</translation>
+    </message>
+    <message>
+        <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>
+        <translation>Der Suchindex wird nicht wiederhergestellt. Leeren Sie ihn danach in der System Console und indizieren Sie neu.</translation>
+    </message>
+    <message>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <translation>Der Mount in der Compose-Datei passt nicht zum laufenden PostgreSQL. Wird dessen Container neu erstellt, startet er ohne Ihre Daten.</translation>
+    </message>
+    <message>
+        <source>Docker on {node} is rootless. These steps use sudo, which would reach another engine.</source>
+        <translation>Docker läuft auf {node} rootless. Diese Schritte nutzen sudo und würden damit eine andere Engine ansprechen.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
+        <translation>sudo verlangt auf {node} ein Passwort, daher kann Rollcall diese Schritte nicht für Sie ausführen. Erlauben Sie sudo ohne Passwort (NOPASSWD), oder führen Sie die Schritte von Hand aus.</translation>
+    </message>
+    <message>
+        <source>The backup does not name its version, so it is not known whether it fits this server.</source>
+        <translation>Die Sicherung nennt ihre Version nicht, daher ist unklar, ob sie zu diesem Server passt.</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <translation>Die Sicherung stammt von Version {from}. Dieser Server meldet seine Version nicht; falls sie neuer ist, lesen Sie die Upgrade-Hinweise.</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}, and this server runs {to}.</source>
+        <translation>Die Sicherung stammt von Version {from}, auf diesem Server läuft {to}.</translation>
+    </message>
+    <message>
+        <source>A backup of {from} cannot be restored on {to}.</source>
+        <translation>Eine Sicherung von Version {from} lässt sich auf {to} nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>{owner} is changing {host}, and was at the step “{step}” at {time}. If that run has ended for good, release its lock there: {command}</source>
+        <translation>{owner} ändert gerade {host} und war beim Schritt „{step}“ (Stand: {time}). Ist dieser Durchlauf endgültig beendet, heben Sie dort seine Sperre auf: {command}</translation>
+    </message>
+    <message>
+        <source>The changes that are to be rolled back are still in place.</source>
+        <translation>Die Änderungen, die zurückgerollt werden sollen, sind noch wirksam.</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log; if it is ready, reload the proxy, which may still use an old address.</source>
+        <translation>Laut Host läuft der Dienst. Lesen Sie sein Log; ist er bereit, laden Sie den Proxy neu, der vielleicht noch eine alte Adresse nutzt.</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log, then fix the cause or roll back.</source>
+        <translation>Laut Host läuft der Dienst. Lesen Sie sein Log und beheben Sie die Ursache oder rollen Sie zurück.</translation>
+    </message>
+    <message>
+        <source>Either the service does not run, or the proxy does not reach it. Read its log, then fix the cause or roll back.</source>
+        <translation>Entweder läuft der Dienst nicht, oder der Proxy erreicht ihn nicht. Lesen Sie das Log des Dienstes und beheben Sie die Ursache oder rollen Sie zurück.</translation>
+    </message>
+    <message>
+        <source>Another run has locked a host.</source>
+        <translation>Ein anderer Durchlauf hat einen Host gesperrt.</translation>
+    </message>
+    <message>
+        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <translation>Bis zum Ende sperrt Rollcall jeden Host, auf dem es sudo nutzt, für andere Durchläufe.</translation>
+    </message>
+    <message>
+        <source>The copy on {host} has taken more than {time}.</source>
+        <translation>Das Kopieren auf {host} dauert schon länger als {time}.</translation>
+    </message>
+    <message>
+        <source>Something started it again, or install.service in the cluster file names another service.</source>
+        <translation>Etwas hat den Dienst wieder gestartet, oder install.service in der Clusterdatei nennt einen anderen Dienst.</translation>
+    </message>
+    <message>
+        <source>{host} may still be locked ({why}). Run this there: {command}</source>
+        <translation>{host} ist möglicherweise noch gesperrt ({why}). Führen Sie dort Folgendes aus: {command}</translation>
+    </message>
+    <message>
+        <source>A healthy server may still be connected to another database.</source>
+        <translation>Auch ein gesunder Server kann mit einer anderen Datenbank verbunden sein.</translation>
+    </message>
+    <message>
+        <source>Before you create the containers, see whether a project of another name has the same files. If so, set install.composeProject in the cluster file.</source>
+        <translation>Prüfen Sie vor dem Erstellen der Container, ob ein Projekt mit anderem Namen dieselben Dateien nutzt. Wenn ja, setzen Sie install.composeProject in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Check that it accepts the settings.</source>
+        <translation>Prüfen, ob die neue Version die Einstellungen akzeptiert.</translation>
+    </message>
+    <message>
+        <source>Check that the folders can be swapped.</source>
+        <translation>Prüfen, ob sich die Ordner tauschen lassen.</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the new database</source>
+        <translation>Prüfen, ob die Site die neue Datenbank nutzt</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the restored data</source>
+        <translation>Prüfen, ob die Site die wiederhergestellten Daten nutzt</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server, with room for a copy.</source>
+        <translation>Prüfen, ob dies ein Einzelserver mit Platz für eine Kopie ist.</translation>
+    </message>
+    <message>
+        <source>Check the folders, and that there is room.</source>
+        <translation>Die Ordner und den freien Platz prüfen.</translation>
+    </message>
+    <message>
+        <source>Compare the two servers.</source>
+        <translation>Die beiden Server vergleichen.</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, compare it, and switch</source>
+        <translation>Daten nach PostgreSQL {pgTo} kopieren, vergleichen und umstellen</translation>
+    </message>
+    <message>
+        <source>Count Mattermost&apos;s connections, and try a write.</source>
+        <translation>Die Verbindungen von Mattermost zählen und einen Schreibzugriff testen.</translation>
+    </message>
+    <message>
+        <source>Count what the old server holds.</source>
+        <translation>Den Datenbestand des alten Servers zählen.</translation>
+    </message>
+    <message>
+        <source>Delete {keptItems}</source>
+        <translation>{keptItems} löschen</translation>
+    </message>
+    <message>
+        <source>Delete {keptSize} that procedures have kept</source>
+        <translation>Von Verfahren aufbewahrte Daten löschen ({keptSize})</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from starting, and make sure that it is stopped.</source>
+        <translation>Den Start von Mattermost verhindern und sicherstellen, dass es gestoppt ist.</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <translation>Mattermost aus der Datenbank aussperren und sicherstellen, dass es gestoppt ist.</translation>
+    </message>
+    <message>
+        <source>Keep this server&apos;s certificates and variables.</source>
+        <translation>Die Zertifikate und Variablen dieses Servers beibehalten.</translation>
+    </message>
+    <message>
+        <source>List the uploads that the database names.</source>
+        <translation>Die in der Datenbank verzeichneten Uploads auflisten.</translation>
+    </message>
+    <message>
+        <source>List what procedures have kept</source>
+        <translation>Auflisten, was Verfahren aufbewahrt haben</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads in the archive.</source>
+        <translation>Jeden dieser Uploads im Archiv suchen.</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads.</source>
+        <translation>Jeden dieser Uploads suchen.</translation>
+    </message>
+    <message>
+        <source>Move the old program aside, and the new one in.</source>
+        <translation>Das alte Programm beiseiteschieben und das neue an seinen Platz verschieben.</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now. This backup goes to {backup}, and has no uploads.</source>
+        <translation>Nur mit dem Dump kommen Sie zum jetzigen Stand der Datenbank zurück. Diese Sicherung wird in {backup} abgelegt und enthält keine Uploads.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <translation>Fügen Sie die Ausgabe des ersten Befehls ein. Oder bestätigen Sie, dass diese Version mit Daten aus der Version der Sicherung laufen kann.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that Mattermost is connected to this database.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass Mattermost mit dieser Datenbank verbunden ist.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every command succeeded.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass alle Befehle erfolgreich waren.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that it ends with left=0 on each host.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass sie auf jedem Host mit left=0 endet.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that no upload is missing.</source>
+        <translation>Fügen Sie die Ausgabe ein. Oder bestätigen Sie, dass kein Upload fehlt.</translation>
+    </message>
+    <message>
+        <source>Purge the caches</source>
+        <translation>Caches leeren</translation>
+    </message>
+    <message>
+        <source>Redis still holds users, roles and posts from before the restore. Press Purge All Caches under System Console &gt; Environment &gt; Web Server.</source>
+        <translation>Redis enthält noch Benutzer, Rollen und Beiträge von vor der Wiederherstellung. Klicken Sie unter System Console &gt; Environment &gt; Web Server auf „Purge All Caches“.</translation>
+    </message>
+    <message>
+        <source>Set install.composeProject to {projects.other} in the cluster file, and check again. Starting a second project could run two databases on the same data.</source>
+        <translation>Setzen Sie install.composeProject in der Clusterdatei auf {projects.other} und prüfen Sie erneut. Der Start eines zweiten Projekts könnte zwei Datenbanken auf denselben Daten laufen lassen.</translation>
+    </message>
+    <message>
+        <source>Start the old server in its place.</source>
+        <translation>Stattdessen den alten Server starten.</translation>
+    </message>
+    <message>
+        <source>Switch, unless anything was written since the count.</source>
+        <translation>Umstellen, sofern seit der Zählung nichts geschrieben wurde.</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data stays in {dbFolder} until you delete it.</source>
+        <translation>Die Kopie wird in {newDbFolder} abgelegt. Die alten Daten bleiben in {dbFolder}, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>The last line is left=0.</source>
+        <translation>Die letzte Zeile lautet left=0.</translation>
+    </message>
+    <message>
+        <source>The line &quot;The whole dump was read.&quot;, and the counts of the uploads.</source>
+        <translation>Die Zeile „The whole dump was read.“ und die Anzahl der Uploads.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Each host first checks again that none of it is needed.</source>
+        <translation>Das lässt sich nicht rückgängig machen. Jeder Host prüft vorher noch einmal, dass nichts davon gebraucht wird.</translation>
+    </message>
+    <message>
+        <source>This changes nothing.</source>
+        <translation>Dabei wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>its containers belong to another Compose project</source>
+        <translation>seine Container gehören zu einem anderen Compose-Projekt</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. Then comes the line &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore nennt die Datenbank und ihre Beiträge. Danach folgt die Zeile „The whole dump was read.“</translation>
+    </message>
+    <message>
+        <source>the Compose project {projects.other} on {node} has the same files</source>
+        <translation>das Compose-Projekt {projects.other} auf {node} nutzt dieselben Dateien</translation>
+    </message>
+    <message>
+        <source>the containers of {nodes} belonged to another Compose project</source>
+        <translation>die Container von {nodes} gehörten zu einem anderen Compose-Projekt</translation>
+    </message>
+    <message>
+        <source>It did not note that both servers&apos; data must stay.</source>
+        <translation>Sie hat nicht vermerkt, dass die Daten beider Server erhalten bleiben müssen.</translation>
+    </message>
+    <message>
+        <source>It kept the download and the old program in other places than the next steps expect.</source>
+        <translation>Sie hat den Download und das alte Programm an anderen Orten abgelegt, als die nächsten Schritte erwarten.</translation>
+    </message>
+    <message>
+        <source>Move them into place.</source>
+        <translation>Beides an seinen Platz verschieben.</translation>
+    </message>
+    <message>
+        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <translation>In Ordnung bringen, was eine frühere Rollcall-Version auf {nodes} hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Undo the copying that was cut off.</source>
+        <translation>Den unterbrochenen Kopiervorgang rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -23362,6 +23659,34 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>Geben Sie die Zielversion mit allen drei Zahlen ein.</translation>
     </message>
+    <message>
+        <source>This output is incomplete: it was cut short, or its lines were wrapped. Paste it again.</source>
+        <translation>Diese Ausgabe ist unvollständig: Sie wurde abgeschnitten, oder ihre Zeilen wurden umbrochen. Fügen Sie sie erneut ein.</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of that host&apos;s script.</source>
+        <translation>Das ist nicht die vollständige Ausgabe des Skripts für diesen Host.</translation>
+    </message>
+    <message>
+        <source>The list now has this host.</source>
+        <translation>Die Liste enthält jetzt diesen Host.</translation>
+    </message>
+    <message>
+        <source>Measuring what procedures have kept…</source>
+        <translation>Größe der von Verfahren aufbewahrten Daten wird ermittelt…</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read what is kept on the hosts.</source>
+        <translation>Rollcall hat nicht gelesen, was auf den Hosts aufbewahrt wird.</translation>
+    </message>
+    <message>
+        <source>Tick what is to be deleted.</source>
+        <translation>Haken Sie an, was gelöscht werden soll.</translation>
+    </message>
+    <message>
+        <source>There is nothing to delete.</source>
+        <translation>Es gibt nichts zu löschen.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideForm</name>
@@ -23840,6 +24165,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Warnings</source>
         <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt den Rest. Verlangt ssh oder sudo ein Passwort, öffnet sich stattdessen Ihr Terminal.</translation>
     </message>
 </context>
 <context>
@@ -26117,6 +26446,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Until you upgrade the recorder, it does not read the database in its container.</source>
         <translation>Bis Sie den Rekorder aktualisieren, liest er die Datenbank in ihrem Container nicht.</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
+        <translation>Bis Sie den Rekorder aktualisieren, meldet er sich nicht an den Hosts an.</translation>
     </message>
 </context>
 <context>

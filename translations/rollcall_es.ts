@@ -1605,6 +1605,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Service in Compose</source>
         <translation>Servicio en Compose</translation>
     </message>
+    <message>
+        <source>the name of a Compose project</source>
+        <translation>el nombre de un proyecto de Compose</translation>
+    </message>
+    <message>
+        <source>Compose project</source>
+        <translation>Proyecto de Compose</translation>
+    </message>
+    <message>
+        <source>Compose env file</source>
+        <translation>Archivo env de Compose</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3031,6 +3043,61 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>GuideKept</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: the database %2</source>
+        <translation>%1: base de datos %2</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>Sin leer: %1</translation>
+    </message>
+    <message>
+        <source>Check the hosts over ssh</source>
+        <translation>Comprobar los hosts por ssh</translation>
+    </message>
+    <message>
+        <source>Read the List over ssh…</source>
+        <translation>Leer la lista por ssh…</translation>
+    </message>
+    <message>
+        <source>Without ssh: run a script that changes nothing, and paste what it prints</source>
+        <translation>Sin ssh: ejecute un script que no cambia nada y pegue su salida</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>Salida de %1</translation>
+    </message>
+    <message>
+        <source>Use for the List</source>
+        <translation>Usar en la lista</translation>
+    </message>
+    <message>
+        <source>Can be deleted</source>
+        <translation>Se puede eliminar</translation>
+    </message>
+    <message>
+        <source>Still needed</source>
+        <translation>Aún se necesita</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Nada.</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Comprobar ahora</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>Todos los pasos y comandos (%1)</translation>
+    </message>
+</context>
+<context>
     <name>GuideOutlook</name>
     <message>
         <source>Docker Compose, container %1</source>
@@ -3638,6 +3705,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Check Now</source>
         <translation>Comprobar ahora</translation>
     </message>
+    <message>
+        <source>What was compared</source>
+        <translation>Qué se comparó</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3803,6 +3874,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Restore a backup</source>
         <translation>Restaurar una copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation>Limpiar</translation>
     </message>
 </context>
 <context>
@@ -15695,14 +15770,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Cambiar el ajuste, solo si hay suficientes réplicas en streaming.</translation>
     </message>
     <message>
-        <source>Check that the dump can be read.</source>
-        <translation>Comprobar que el volcado se puede leer.</translation>
-    </message>
-    <message>
-        <source>Check that the new program runs on this machine.</source>
-        <translation>Comprobar que el nuevo programa funciona en esta máquina.</translation>
-    </message>
-    <message>
         <source>Copy the configuration.</source>
         <translation>Copiar la configuración.</translation>
     </message>
@@ -18439,14 +18506,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>haga que el proxy registre todas las solicitudes o defina proxy.accessLog</translation>
     </message>
     <message>
-        <source>Check that there is room for both versions of the program.</source>
-        <translation>Comprobar que hay espacio para las dos versiones del programa.</translation>
-    </message>
-    <message>
-        <source>Delete what an earlier attempt left half done.</source>
-        <translation>Eliminar los restos de un intento anterior.</translation>
-    </message>
-    <message>
         <source>Give Rollcall the token of a bot account, or turn the canary off.</source>
         <translation>Dé a Rollcall el token de una cuenta de bot o desactive el canary.</translation>
     </message>
@@ -18650,16 +18709,8 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Comprobar que el programa anterior sigue ahí.</translation>
     </message>
     <message>
-        <source>Check that the unit and the folder exist.</source>
-        <translation>Comprobar que existen la unidad y la carpeta.</translation>
-    </message>
-    <message>
         <source>Delete the unfinished backup. Complete ones stay.</source>
         <translation>Borrar la copia de seguridad inacabada. Las completas se conservan.</translation>
-    </message>
-    <message>
-        <source>Download the running version too, for a rollback.</source>
-        <translation>Descargar también la versión actual, para poder revertir.</translation>
     </message>
     <message>
         <source>Downloading and unpacking take time, but do not disturb users.</source>
@@ -18670,32 +18721,12 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Volver a instalar {from} en {nodes}. La configuración y la base de datos no cambian.</translation>
     </message>
     <message>
-        <source>Keep only the program, with the rights of the old one.</source>
-        <translation>Conservar solo el programa, con los permisos del anterior.</translation>
-    </message>
-    <message>
         <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
         <translation>Conserve unos días la versión anterior y el volcado; lo demás ya no hace falta.</translation>
     </message>
     <message>
-        <source>Make it ready for the switch, unless that has been done.</source>
-        <translation>Dejarlo listo para el cambio, salvo que ya se haya hecho.</translation>
-    </message>
-    <message>
         <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
         <translation>Mattermost migra la base de datos antes de abrir su puerto. Hasta entonces rechaza las conexiones; no es un fallo.</translation>
-    </message>
-    <message>
-        <source>Move the new program in.</source>
-        <translation>Poner el programa nuevo en su sitio.</translation>
-    </message>
-    <message>
-        <source>Move the new program out, if it is in place.</source>
-        <translation>Apartar el programa nuevo, si está en su sitio.</translation>
-    </message>
-    <message>
-        <source>Move the old program aside.</source>
-        <translation>Apartar el programa anterior.</translation>
     </message>
     <message>
         <source>Move the old program back.</source>
@@ -18704,10 +18735,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
         <translation>Ningún comando falla y mattermost version indica {to}. Si no se ejecuta, revise install.arch y la versión de glibc.</translation>
-    </message>
-    <message>
-        <source>Only the dump lets you go back to the database as it is now.</source>
-        <translation>Solo el volcado permite volver al estado actual de la base de datos.</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
@@ -18734,20 +18761,12 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Solo termina cuando Rollcall lo ha visto sano y según lo previsto.</translation>
     </message>
     <message>
-        <source>Undo the copying that an earlier version of Rollcall began.</source>
-        <translation>Deshacer la copia que empezó una versión anterior de Rollcall.</translation>
-    </message>
-    <message>
         <source>Unpack it beside the running program.</source>
         <translation>Descomprimirla junto al programa en ejecución.</translation>
     </message>
     <message>
         <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
         <translation>grep muestra la base de datos y sus mensajes, y termina con «Dump completed».</translation>
-    </message>
-    <message>
-        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore muestra la base de datos y sus mensajes. La última línea es «The whole dump was read.»</translation>
     </message>
     <message>
         <source>{to} needs PostgreSQL {postgres} or later.</source>
@@ -19885,14 +19904,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Una copia de seguridad dañada o incompatible se detecta antes de cambiar nada.</translation>
     </message>
     <message>
-        <source>A full disk could stop the server or its database.</source>
-        <translation>Un disco lleno podría detener el servidor o su base de datos.</translation>
-    </message>
-    <message>
-        <source>Query the server that Mattermost will connect to.</source>
-        <translation>Consultar el servidor al que se conectará Mattermost.</translation>
-    </message>
-    <message>
         <source>Back up to {backupFolder}</source>
         <translation>Hacer una copia de seguridad en {backupFolder}</translation>
     </message>
@@ -19901,64 +19912,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Trasladar los ajustes, las reglas de acceso y el permiso para crear tablas.</translation>
     </message>
     <message>
-        <source>Check for python3, which merges the settings.</source>
-        <translation>Comprobar que está instalado python3, que combina los ajustes.</translation>
-    </message>
-    <message>
-        <source>Check that the Compose files take the image and the folder from .env.</source>
-        <translation>Comprobar que los archivos de Compose toman la imagen y la carpeta de .env.</translation>
-    </message>
-    <message>
-        <source>Check that the backup is not from a newer version.</source>
-        <translation>Comprobar que la copia de seguridad no es de una versión más reciente.</translation>
-    </message>
-    <message>
-        <source>Check that the configuration is kept in the same way.</source>
-        <translation>Comprobar que la configuración se guarda de la misma forma.</translation>
-    </message>
-    <message>
-        <source>Check that the database has not been switched again since.</source>
-        <translation>Comprobar que no se ha vuelto a cambiar de base de datos desde entonces.</translation>
-    </message>
-    <message>
         <source>Check that the earlier data is still there.</source>
         <translation>Comprobar que los datos anteriores siguen ahí.</translation>
     </message>
     <message>
-        <source>Check that the folder of the uploads exists.</source>
-        <translation>Comprobar que existe la carpeta de los archivos subidos.</translation>
-    </message>
-    <message>
-        <source>Check that the server is the one in the plan.</source>
-        <translation>Comprobar que el servidor es el del plan.</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a copy.</source>
-        <translation>Comprobar que hay espacio para una copia.</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a second database.</source>
-        <translation>Comprobar que hay espacio para una segunda base de datos.</translation>
-    </message>
-    <message>
-        <source>Check that there is room in {backupFolder}</source>
-        <translation>Comprobar que hay espacio en {backupFolder}</translation>
-    </message>
-    <message>
-        <source>Check that this is a single server.</source>
-        <translation>Comprobar que es un servidor independiente.</translation>
-    </message>
-    <message>
         <source>Check the backup</source>
         <translation>Comprobar la copia de seguridad</translation>
-    </message>
-    <message>
-        <source>Compare the size of the backup with the free space.</source>
-        <translation>Comparar el tamaño de la copia de seguridad con el espacio libre.</translation>
-    </message>
-    <message>
-        <source>Compare the size of the database with the free space.</source>
-        <translation>Comparar el tamaño de la base de datos con el espacio libre.</translation>
     </message>
     <message>
         <source>Confirm where the files are</source>
@@ -19973,20 +19932,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Copiar los archivos de Compose y .env.</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
-        <translation>Copiar los datos a PostgreSQL {pgTo} y comparar el número de filas de cada tabla</translation>
-    </message>
-    <message>
         <source>Copy the files. They may change during the copy.</source>
         <translation>Copiar los archivos. No es un error que alguno cambie mientras tanto.</translation>
-    </message>
-    <message>
-        <source>Copy with pg_upgrade, and count the rows before and after.</source>
-        <translation>Copiar con pg_upgrade y contar las filas antes y después.</translation>
-    </message>
-    <message>
-        <source>Count the rows on both servers.</source>
-        <translation>Contar las filas en ambos servidores.</translation>
     </message>
     <message>
         <source>Count what users would lose.</source>
@@ -19995,10 +19942,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Decide whether to switch to the backup</source>
         <translation>Decidir si se cambia a la copia de seguridad</translation>
-    </message>
-    <message>
-        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
-        <translation>Borrar la copia, que nadie ha usado. PostgreSQL {pgTo} sigue instalado.</translation>
     </message>
     <message>
         <source>Delete the restored copy, which nobody has used.</source>
@@ -20013,16 +19956,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Borrar la copia sin usar</translation>
     </message>
     <message>
-        <source>Stop the container that made the copy.</source>
-        <translation>Detener el contenedor que hizo la copia.</translation>
-    </message>
-    <message>
         <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>Todo vuelve al momento de la copia de seguridad, incluidas las ediciones, las eliminaciones y las contraseñas.</translation>
-    </message>
-    <message>
-        <source>Gather the statistics for fast queries.</source>
-        <translation>Recopilar las estadísticas para que las consultas sean rápidas.</translation>
     </message>
     <message>
         <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
@@ -20031,14 +19966,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Give other roles the rights that they have now.</source>
         <translation>Dar a los demás roles los permisos que tienen ahora.</translation>
-    </message>
-    <message>
-        <source>Give the new server the port of the old one.</source>
-        <translation>Asignar al servidor nuevo el puerto del anterior.</translation>
-    </message>
-    <message>
-        <source>Give the old server its port back, and start it.</source>
-        <translation>Devolver su puerto al servidor anterior e iniciarlo.</translation>
     </message>
     <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
@@ -20089,40 +20016,16 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Apartar los archivos restaurados y volver a poner los anteriores.</translation>
     </message>
     <message>
-        <source>Note it as the last backup of this installation.</source>
-        <translation>Registrarla como la última copia de seguridad de esta instalación.</translation>
-    </message>
-    <message>
         <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
         <translation>Pegue la salida del último comando. O confirme que todos los comandos terminaron bien.</translation>
-    </message>
-    <message>
-        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
-        <translation>Pegue la salida de los dos últimos comandos. O confirme que ambos terminaron bien.</translation>
-    </message>
-    <message>
-        <source>Paste the output. Or confirm that the row counts match for every table.</source>
-        <translation>Pegue la salida. O confirme que el número de filas coincide en cada tabla.</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
         <translation>Pegue la salida. O confirme que la base de datos usa PostgreSQL {pgTo}.</translation>
     </message>
     <message>
-        <source>Point .env at the new image and the copy, and start the database.</source>
-        <translation>Apuntar .env a la nueva imagen y a la copia, e iniciar la base de datos.</translation>
-    </message>
-    <message>
         <source>Pull the new image.</source>
         <translation>Descargar la nueva imagen.</translation>
-    </message>
-    <message>
-        <source>Put the old lines back into .env, and start the database.</source>
-        <translation>Volver a poner las líneas anteriores en .env e iniciar la base de datos.</translation>
-    </message>
-    <message>
-        <source>Read each archive to its end.</source>
-        <translation>Leer cada archivo tar hasta el final.</translation>
     </message>
     <message>
         <source>Read the whole dump.</source>
@@ -20141,14 +20044,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Rollcall no pudo leer este dato, así que los pasos usan las carpetas habituales.</translation>
     </message>
     <message>
-        <source>Start the new version beside the old one.</source>
-        <translation>Iniciar la nueva versión junto a la anterior.</translation>
-    </message>
-    <message>
-        <source>Stop the new server, and keep it from starting at boot.</source>
-        <translation>Detener el servidor nuevo e impedir que se inicie al arrancar.</translation>
-    </message>
-    <message>
         <source>Swap the databases in one transaction.</source>
         <translation>Intercambiar las bases de datos en una sola transacción.</translation>
     </message>
@@ -20161,16 +20056,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Volver a los datos anteriores</translation>
     </message>
     <message>
-        <source>Switch to PostgreSQL {pgTo}</source>
-        <translation>Cambiar a PostgreSQL {pgTo}</translation>
-    </message>
-    <message>
         <source>Switch to the restored data, and keep what it replaces</source>
         <translation>Cambiar a los datos restaurados y conservar los sustituidos</translation>
-    </message>
-    <message>
-        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
-        <translation>La copia se crea en {newDbFolder}. Los datos anteriores de {dbFolder} solo se leen.</translation>
     </message>
     <message>
         <source>The last line shows how much is missing from the backup.</source>
@@ -20183,18 +20070,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>The last line is the version of PostgreSQL.</source>
         <translation>La última línea es la versión de PostgreSQL.</translation>
-    </message>
-    <message>
-        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
-        <translation>Las líneas «The whole dump was read.» y «Every archive was read.»</translation>
-    </message>
-    <message>
-        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
-        <translation>El número de tablas y «The row counts match for every table.»</translation>
-    </message>
-    <message>
-        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
-        <translation>El servidor anterior se detiene. Sus datos permanecen en {dbFolder} hasta que usted los borre.</translation>
     </message>
     <message>
         <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
@@ -20300,22 +20175,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
         <translation>Rollcall no encontró la base de datos en el host del servidor. Para que pueda ejecutar sus comandos, defina ssh.database en el archivo del clúster.</translation>
-    </message>
-    <message>
-        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
-        <translation>Comprobar que no se haya restaurado ninguna copia desde entonces, porque sus archivos no coincidirían con los datos antiguos.</translation>
-    </message>
-    <message>
-        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
-        <translation>Comprobar que ningún enlace lleve fuera de ella, ya que la copia solo contendría el enlace.</translation>
-    </message>
-    <message>
-        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
-        <translation>Comprobar que no haya nada montado dentro de las carpetas, ya que no se podría apartar.</translation>
-    </message>
-    <message>
-        <source>Check that the database exists.</source>
-        <translation>Comprobar que la base de datos existe.</translation>
     </message>
     <message>
         <source>Confirm which database is meant</source>
@@ -20666,6 +20525,444 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
         <translation>Reanude los runners en pausa. Luego inicie sesión, clone y haga un push. Si creó /etc/gitlab/skip-auto-backup, elimínelo ahora.</translation>
+    </message>
+    <message>
+        <source>This backup has no uploads.</source>
+        <translation>Esta copia de seguridad no incluye archivos subidos.</translation>
+    </message>
+    <message>
+        <source>The backup has no uploads, so the current ones stay as they are.</source>
+        <translation>La copia de seguridad no incluye archivos subidos, así que los actuales quedan como están.</translation>
+    </message>
+    <message>
+        <source>Uploads that exist, but were left out: {lost} of {named}.</source>
+        <translation>Archivos subidos que existen, pero se omitieron: {lost} de {named}.</translation>
+    </message>
+    <message>
+        <source>The newest upload that the database names is not in this folder, so it may be the wrong one.</source>
+        <translation>El último archivo subido que consta en la base de datos no está en esta carpeta, así que puede ser la carpeta equivocada.</translation>
+    </message>
+    <message>
+        <source>The backup lacks the newest upload that its database names. To keep the current uploads, restore only its database.dump.</source>
+        <translation>A la copia de seguridad le falta el último archivo subido que consta en su base de datos. Para conservar los archivos actuales, restaure solo su database.dump.</translation>
+    </message>
+    <message>
+        <source>Uploads that the database names: {named}. Files: {stored}. They are on different hosts, so no names were compared.</source>
+        <translation>Archivos subidos que constan en la base de datos: {named}. Archivos almacenados: {stored}. Están en hosts distintos, así que no se compararon los nombres.</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
+        <translation>Advertencia: solo hay archivo para {found} de {named} subidas. El resto ya faltaba cuando se hizo la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads are in the backup.</source>
+        <translation>La copia de seguridad incluye {found} de {named} archivos subidos.</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads have their file.</source>
+        <translation>Hay archivo para {found} de {named} subidas.</translation>
+    </message>
+    <message>
+        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <translation>{uploads} Rollcall no podría restaurar la copia aquí, porque ningún superusuario de PostgreSQL puede iniciar sesión.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}, not {expected}.</source>
+        <translation>La base de datos usa PostgreSQL {postgresql}, no {expected}.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}.</source>
+        <translation>La base de datos usa PostgreSQL {postgresql}.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {postgresql} has the old server&apos;s rows ({rows}), tables ({tables}), roles ({roles}), extensions and settings. Nothing was written since the count.</source>
+        <translation>PostgreSQL {postgresql} tiene las filas ({rows}), las tablas ({tables}), los roles ({roles}), las extensiones y los ajustes del servidor anterior. No se ha escrito nada desde el recuento.</translation>
+    </message>
+    <message>
+        <source>Mattermost is not connected to this database. Check which one its data source names.</source>
+        <translation>Mattermost no está conectado a esta base de datos. Compruebe cuál indica su origen de datos.</translation>
+    </message>
+    <message>
+        <source>Files beside the configuration, such as certificates or variables, differ from those before the restore.</source>
+        <translation>Hay archivos junto a la configuración, como certificados o variables, que difieren de los anteriores a la restauración.</translation>
+    </message>
+    <message>
+        <source>The database takes a write. Connections to it: {connections}.</source>
+        <translation>La base de datos acepta escrituras. Conexiones: {connections}.</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of the step&apos;s scripts.</source>
+        <translation>Esta no es la salida completa de los scripts del paso.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has answered since its service was stopped.</source>
+        <translation>
+            <numerusform>{nodes} ha respondido después de detenerse su servicio.</numerusform>
+            <numerusform>{nodes} han respondido después de detenerse sus servicios.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The host of {nodes} has stopped the service.</source>
+        <translation>
+            <numerusform>El host de {nodes} ha detenido el servicio.</numerusform>
+            <numerusform>Los hosts de {nodes} han detenido el servicio.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup</source>
+        <translation>Una copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Without it, the site cannot be restored to that time.</source>
+        <translation>Sin ella, el sitio no se puede restaurar a ese momento.</translation>
+    </message>
+    <message>
+        <source>The data that a restore replaced</source>
+        <translation>Los datos que sustituyó una restauración</translation>
+    </message>
+    <message>
+        <source>Without it, that restore cannot be rolled back.</source>
+        <translation>Sin ellos, esa restauración no se puede revertir.</translation>
+    </message>
+    <message>
+        <source>The data of a restore that was given up or rolled back</source>
+        <translation>Los datos de una restauración abortada o revertida</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that rollback is lost.</source>
+        <translation>Sin ellos, se pierde lo que los usuarios escribieron antes de esa reversión.</translation>
+    </message>
+    <message>
+        <source>The spare program of an upgrade</source>
+        <translation>El programa apartado en una actualización</translation>
+    </message>
+    <message>
+        <source>Without it, the upgrade from {from} to {to} cannot be rolled back.</source>
+        <translation>Sin él, la actualización de {from} a {to} no se puede revertir.</translation>
+    </message>
+    <message>
+        <source>The copy that an upgrade of PostgreSQL made</source>
+        <translation>La copia que creó una actualización de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that upgrade was rolled back is lost.</source>
+        <translation>Sin ella, se pierde lo que los usuarios escribieron antes de revertir esa actualización.</translation>
+    </message>
+    <message>
+        <source>The data from before an upgrade of PostgreSQL</source>
+        <translation>Los datos anteriores a una actualización de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Without it, that upgrade cannot be rolled back.</source>
+        <translation>Sin ellos, esa actualización no se puede revertir.</translation>
+    </message>
+    <message>
+        <source>Rollcall always keeps the newest full backup.</source>
+        <translation>Rollcall siempre conserva la copia de seguridad completa más reciente.</translation>
+    </message>
+    <message>
+        <source>A switch was left half done, and needs it.</source>
+        <translation>Se necesita para un cambio que quedó a medias.</translation>
+    </message>
+    <message>
+        <source>A procedure has locked {host}, or holds its server stopped. Finish or abort that first.</source>
+        <translation>Un procedimiento ha bloqueado {host} o mantiene detenido su servidor. Termínelo o abórtelo primero.</translation>
+    </message>
+    <message>
+        <source>Only {host} can tell whether it is the newest full backup.</source>
+        <translation>Solo {host} puede indicar si es la copia de seguridad completa más reciente.</translation>
+    </message>
+    <message>
+        <source>It is in use.</source>
+        <translation>Está en uso.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL could not be asked, so databases that a restore has kept are not listed.</source>
+        <translation>No se pudo consultar PostgreSQL, así que no aparecen las bases de datos que conservó una restauración.</translation>
+    </message>
+    <message>
+        <source>An unfinished procedure needs it. Finish or abort that first: {journal}</source>
+        <translation>Lo necesita un procedimiento sin terminar. Termínelo o abórtelo primero: {journal}</translation>
+    </message>
+    <message>
+        <source>What is deleted cannot be brought back.</source>
+        <translation>Lo que se elimina no se puede recuperar.</translation>
+    </message>
+    <message>
+        <source>{service} on {node} was made with several env files, and these steps can pass on only one. Merge them, and create the container again.</source>
+        <translation>{service} en {node} se creó con varios archivos env, y estos pasos solo pueden pasar uno. Combínelos y vuelva a crear el contenedor.</translation>
+    </message>
+    <message>
+        <source>The Compose file has the mount for PostgreSQL 18 or later. Choose such a version.</source>
+        <translation>El archivo de Compose tiene el montaje para PostgreSQL 18 o posterior. Elija una de esas versiones.</translation>
+    </message>
+    <message>
+        <source>These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has none. Follow Mattermost&apos;s page “Upgrade PostgreSQL” instead.</source>
+        <translation>Estos pasos necesitan las herramientas de PostgreSQL de Debian o Ubuntu, y este host no las tiene. Siga en su lugar la página «Upgrade PostgreSQL» de Mattermost.</translation>
+    </message>
+    <message>
+        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
+        <translation>El archivo de configuración comparte carpeta con otros elementos, que una restauración sustituiría. Póngalo en una carpeta propia o restaure solo database.dump.</translation>
+    </message>
+    <message>
+        <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>
+        <translation>El índice de búsqueda no se restaura. Después, púrguelo y vuelva a indexar en la System Console.</translation>
+    </message>
+    <message>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <translation>El montaje del archivo de Compose no corresponde al PostgreSQL en ejecución. Si se vuelve a crear su contenedor, arrancará sin los datos.</translation>
+    </message>
+    <message>
+        <source>Docker on {node} is rootless. These steps use sudo, which would reach another engine.</source>
+        <translation>Docker se ejecuta en modo rootless en {node}. Estos pasos usan sudo, con lo que accederían a otro motor.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
+        <translation>sudo exige contraseña en {node}, así que Rollcall no puede ejecutar estos pasos por usted. Permita sudo sin contraseña (NOPASSWD) o sígalos a mano.</translation>
+    </message>
+    <message>
+        <source>The backup does not name its version, so it is not known whether it fits this server.</source>
+        <translation>La copia de seguridad no indica su versión, así que no se sabe si es compatible con este servidor.</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <translation>La copia de seguridad es de la versión {from}. Este servidor no informa de su versión; si es posterior, lea las notas de actualización.</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}, and this server runs {to}.</source>
+        <translation>La copia de seguridad es de la versión {from} y este servidor ejecuta la {to}.</translation>
+    </message>
+    <message>
+        <source>A backup of {from} cannot be restored on {to}.</source>
+        <translation>Una copia de seguridad de la versión {from} no se puede restaurar en la {to}.</translation>
+    </message>
+    <message>
+        <source>{owner} is changing {host}, and was at the step “{step}” at {time}. If that run has ended for good, release its lock there: {command}</source>
+        <translation>{owner} está modificando {host} e iba por el paso «{step}» ({time}). Si esa ejecución ha terminado definitivamente, libere allí su bloqueo: {command}</translation>
+    </message>
+    <message>
+        <source>The changes that are to be rolled back are still in place.</source>
+        <translation>Los cambios que se deben revertir siguen aplicados.</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log; if it is ready, reload the proxy, which may still use an old address.</source>
+        <translation>Según el host, el servicio está en ejecución. Lea su registro; si está listo, recargue el proxy, que puede seguir usando una dirección antigua.</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log, then fix the cause or roll back.</source>
+        <translation>Según el host, el servicio está en ejecución. Lea su registro y corrija la causa o revierta.</translation>
+    </message>
+    <message>
+        <source>Either the service does not run, or the proxy does not reach it. Read its log, then fix the cause or roll back.</source>
+        <translation>O el servicio no está en ejecución o el proxy no llega a él. Lea el registro del servicio y corrija la causa o revierta.</translation>
+    </message>
+    <message>
+        <source>Another run has locked a host.</source>
+        <translation>Otra ejecución ha bloqueado un host.</translation>
+    </message>
+    <message>
+        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <translation>Hasta el final, Rollcall bloquea para otras ejecuciones cada host en el que usa sudo.</translation>
+    </message>
+    <message>
+        <source>The copy on {host} has taken more than {time}.</source>
+        <translation>La copia en {host} lleva más de {time}.</translation>
+    </message>
+    <message>
+        <source>Something started it again, or install.service in the cluster file names another service.</source>
+        <translation>Algo lo ha vuelto a iniciar, o install.service nombra otro servicio en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>{host} may still be locked ({why}). Run this there: {command}</source>
+        <translation>Puede que {host} siga bloqueado ({why}). Ejecute allí lo siguiente: {command}</translation>
+    </message>
+    <message>
+        <source>A healthy server may still be connected to another database.</source>
+        <translation>Aunque esté en buen estado, un servidor puede estar conectado a otra base de datos.</translation>
+    </message>
+    <message>
+        <source>Before you create the containers, see whether a project of another name has the same files. If so, set install.composeProject in the cluster file.</source>
+        <translation>Antes de crear los contenedores, compruebe si un proyecto con otro nombre usa los mismos archivos. Si es así, defina install.composeProject en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Check that it accepts the settings.</source>
+        <translation>Comprobar que la versión nueva acepta los ajustes.</translation>
+    </message>
+    <message>
+        <source>Check that the folders can be swapped.</source>
+        <translation>Comprobar que las carpetas se pueden intercambiar.</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the new database</source>
+        <translation>Comprobar que el sitio usa la base de datos nueva</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the restored data</source>
+        <translation>Comprobar que el sitio usa los datos restaurados</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server, with room for a copy.</source>
+        <translation>Comprobar que es un servidor único y que hay espacio para una copia.</translation>
+    </message>
+    <message>
+        <source>Check the folders, and that there is room.</source>
+        <translation>Comprobar las carpetas y el espacio libre.</translation>
+    </message>
+    <message>
+        <source>Compare the two servers.</source>
+        <translation>Comparar los dos servidores.</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, compare it, and switch</source>
+        <translation>Copiar los datos a PostgreSQL {pgTo}, compararlos y hacer el cambio</translation>
+    </message>
+    <message>
+        <source>Count Mattermost&apos;s connections, and try a write.</source>
+        <translation>Contar las conexiones de Mattermost y probar una escritura.</translation>
+    </message>
+    <message>
+        <source>Count what the old server holds.</source>
+        <translation>Hacer recuento de lo que contiene el servidor anterior.</translation>
+    </message>
+    <message>
+        <source>Delete {keptItems}</source>
+        <translation>Eliminar {keptItems}</translation>
+    </message>
+    <message>
+        <source>Delete {keptSize} that procedures have kept</source>
+        <translation>Eliminar {keptSize} de datos conservados por los procedimientos</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from starting, and make sure that it is stopped.</source>
+        <translation>Impedir que Mattermost arranque y asegurarse de que está detenido.</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <translation>Impedir que Mattermost acceda a la base de datos y asegurarse de que está detenido.</translation>
+    </message>
+    <message>
+        <source>Keep this server&apos;s certificates and variables.</source>
+        <translation>Conservar los certificados y las variables de este servidor.</translation>
+    </message>
+    <message>
+        <source>List the uploads that the database names.</source>
+        <translation>Listar los archivos subidos que constan en la base de datos.</translation>
+    </message>
+    <message>
+        <source>List what procedures have kept</source>
+        <translation>Listar lo que han conservado los procedimientos</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads in the archive.</source>
+        <translation>Buscar cada uno de esos archivos en el archivo comprimido.</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads.</source>
+        <translation>Buscar cada uno de esos archivos.</translation>
+    </message>
+    <message>
+        <source>Move the old program aside, and the new one in.</source>
+        <translation>Apartar el programa anterior y poner el nuevo en su sitio.</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now. This backup goes to {backup}, and has no uploads.</source>
+        <translation>Solo el volcado permite volver al estado actual de la base de datos. Esta copia de seguridad se guarda en {backup} y no incluye los archivos subidos.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <translation>Pegue la salida del primer comando. O confirme que esta versión puede funcionar con los datos de la versión de la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that Mattermost is connected to this database.</source>
+        <translation>Pegue la salida. O confirme que Mattermost está conectado a esta base de datos.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every command succeeded.</source>
+        <translation>Pegue la salida. O confirme que todos los comandos terminaron bien.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that it ends with left=0 on each host.</source>
+        <translation>Pegue la salida. O confirme que termina con left=0 en cada host.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that no upload is missing.</source>
+        <translation>Pegue la salida. O confirme que no falta ningún archivo subido.</translation>
+    </message>
+    <message>
+        <source>Purge the caches</source>
+        <translation>Purgar las cachés</translation>
+    </message>
+    <message>
+        <source>Redis still holds users, roles and posts from before the restore. Press Purge All Caches under System Console &gt; Environment &gt; Web Server.</source>
+        <translation>Redis aún contiene usuarios, roles y mensajes anteriores a la restauración. Pulse «Purge All Caches» en System Console &gt; Environment &gt; Web Server.</translation>
+    </message>
+    <message>
+        <source>Set install.composeProject to {projects.other} in the cluster file, and check again. Starting a second project could run two databases on the same data.</source>
+        <translation>Defina install.composeProject como {projects.other} en el archivo del clúster y vuelva a comprobar. Iniciar un segundo proyecto podría ejecutar dos bases de datos sobre los mismos datos.</translation>
+    </message>
+    <message>
+        <source>Start the old server in its place.</source>
+        <translation>Iniciar el servidor anterior en su lugar.</translation>
+    </message>
+    <message>
+        <source>Switch, unless anything was written since the count.</source>
+        <translation>Hacer el cambio, salvo que se haya escrito algo desde el recuento.</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data stays in {dbFolder} until you delete it.</source>
+        <translation>La copia se guarda en {newDbFolder}. Los datos anteriores permanecen en {dbFolder} hasta que usted los borre.</translation>
+    </message>
+    <message>
+        <source>The last line is left=0.</source>
+        <translation>La última línea es left=0.</translation>
+    </message>
+    <message>
+        <source>The line &quot;The whole dump was read.&quot;, and the counts of the uploads.</source>
+        <translation>La línea «The whole dump was read.» y el recuento de los archivos subidos.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Each host first checks again that none of it is needed.</source>
+        <translation>Esto no se puede deshacer. Antes, cada host vuelve a comprobar que nada de ello se necesita.</translation>
+    </message>
+    <message>
+        <source>This changes nothing.</source>
+        <translation>Esto no cambia nada.</translation>
+    </message>
+    <message>
+        <source>its containers belong to another Compose project</source>
+        <translation>sus contenedores pertenecen a otro proyecto de Compose</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. Then comes the line &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore muestra la base de datos y sus mensajes. Después aparece la línea «The whole dump was read.»</translation>
+    </message>
+    <message>
+        <source>the Compose project {projects.other} on {node} has the same files</source>
+        <translation>el proyecto de Compose {projects.other} en {node} usa los mismos archivos</translation>
+    </message>
+    <message>
+        <source>the containers of {nodes} belonged to another Compose project</source>
+        <translation>los contenedores de {nodes} pertenecían a otro proyecto de Compose</translation>
+    </message>
+    <message>
+        <source>It did not note that both servers&apos; data must stay.</source>
+        <translation>Esa versión no registró que deben conservarse los datos de ambos servidores.</translation>
+    </message>
+    <message>
+        <source>It kept the download and the old program in other places than the next steps expect.</source>
+        <translation>Esa versión guardó la descarga y el programa anterior en lugares distintos de los que esperan los pasos siguientes.</translation>
+    </message>
+    <message>
+        <source>Move them into place.</source>
+        <translation>Moverlos a su sitio.</translation>
+    </message>
+    <message>
+        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <translation>Ordenar lo que una versión anterior de Rollcall dejó en {nodes}</translation>
+    </message>
+    <message>
+        <source>Undo the copying that was cut off.</source>
+        <translation>Deshacer la copia interrumpida.</translation>
     </message>
 </context>
 <context>
@@ -23362,6 +23659,34 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>Introduzca la versión de destino, con sus tres números.</translation>
     </message>
+    <message>
+        <source>This output is incomplete: it was cut short, or its lines were wrapped. Paste it again.</source>
+        <translation>Esta salida está incompleta: se cortó o sus líneas se partieron. Péguela de nuevo.</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of that host&apos;s script.</source>
+        <translation>Esta no es la salida completa del script de ese host.</translation>
+    </message>
+    <message>
+        <source>The list now has this host.</source>
+        <translation>La lista ya incluye este host.</translation>
+    </message>
+    <message>
+        <source>Measuring what procedures have kept…</source>
+        <translation>Midiendo lo que han conservado los procedimientos…</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read what is kept on the hosts.</source>
+        <translation>Rollcall no ha leído lo que se conserva en los hosts.</translation>
+    </message>
+    <message>
+        <source>Tick what is to be deleted.</source>
+        <translation>Marque lo que desea eliminar.</translation>
+    </message>
+    <message>
+        <source>There is nothing to delete.</source>
+        <translation>No hay nada que eliminar.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideForm</name>
@@ -23840,6 +24165,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Warnings</source>
         <translation>Advertencias</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto. Si ssh o sudo piden una contraseña, se abrirá su terminal.</translation>
     </message>
 </context>
 <context>
@@ -26117,6 +26446,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Until you upgrade the recorder, it does not read the database in its container.</source>
         <translation>Hasta que actualice el grabador, este no leerá la base de datos en su contenedor.</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
+        <translation>Hasta que actualice el grabador, este no iniciará sesión en los hosts.</translation>
     </message>
 </context>
 <context>

@@ -1605,6 +1605,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Service in Compose</source>
         <translation>Service dans Compose</translation>
     </message>
+    <message>
+        <source>the name of a Compose project</source>
+        <translation>le nom d’un projet Compose</translation>
+    </message>
+    <message>
+        <source>Compose project</source>
+        <translation>Projet Compose</translation>
+    </message>
+    <message>
+        <source>Compose env file</source>
+        <translation>Fichier env de Compose</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3031,6 +3043,61 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>GuideKept</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>%1: the database %2</source>
+        <translation>%1 : base de données %2</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>Non lu : %1</translation>
+    </message>
+    <message>
+        <source>Check the hosts over ssh</source>
+        <translation>Vérifier les hôtes par ssh</translation>
+    </message>
+    <message>
+        <source>Read the List over ssh…</source>
+        <translation>Lire la liste par ssh…</translation>
+    </message>
+    <message>
+        <source>Without ssh: run a script that changes nothing, and paste what it prints</source>
+        <translation>Sans ssh : exécuter un script qui ne modifie rien et coller sa sortie</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>Sortie obtenue sur %1</translation>
+    </message>
+    <message>
+        <source>Use for the List</source>
+        <translation>Utiliser pour la liste</translation>
+    </message>
+    <message>
+        <source>Can be deleted</source>
+        <translation>Peut être supprimé</translation>
+    </message>
+    <message>
+        <source>Still needed</source>
+        <translation>Encore nécessaire</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Rien.</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>Vérifier maintenant</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>Toutes les étapes et commandes (%1)</translation>
+    </message>
+</context>
+<context>
     <name>GuideOutlook</name>
     <message>
         <source>Docker Compose, container %1</source>
@@ -3638,6 +3705,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Check Now</source>
         <translation>Vérifier maintenant</translation>
     </message>
+    <message>
+        <source>What was compared</source>
+        <translation>Éléments comparés</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3803,6 +3874,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Restore a backup</source>
         <translation>Restaurer une sauvegarde</translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation>Nettoyer</translation>
     </message>
 </context>
 <context>
@@ -15695,14 +15770,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Modifier le paramètre, si assez de répliques reçoivent le flux.</translation>
     </message>
     <message>
-        <source>Check that the dump can be read.</source>
-        <translation>Vérifier que le dump est lisible.</translation>
-    </message>
-    <message>
-        <source>Check that the new program runs on this machine.</source>
-        <translation>Vérifier que le nouveau programme tourne sur cette machine.</translation>
-    </message>
-    <message>
         <source>Copy the configuration.</source>
         <translation>Copier la configuration.</translation>
     </message>
@@ -18439,14 +18506,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>faites journaliser toutes les requêtes par le proxy ou définissez proxy.accessLog</translation>
     </message>
     <message>
-        <source>Check that there is room for both versions of the program.</source>
-        <translation>Vérifier qu’il y a de la place pour les deux versions du programme.</translation>
-    </message>
-    <message>
-        <source>Delete what an earlier attempt left half done.</source>
-        <translation>Supprimer les restes d’une tentative précédente.</translation>
-    </message>
-    <message>
         <source>Give Rollcall the token of a bot account, or turn the canary off.</source>
         <translation>Donnez à Rollcall le jeton d’un compte de bot, ou désactivez le canari.</translation>
     </message>
@@ -18650,16 +18709,8 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Vérifier que l’ancien programme est toujours là.</translation>
     </message>
     <message>
-        <source>Check that the unit and the folder exist.</source>
-        <translation>Vérifier que l’unité et le dossier existent.</translation>
-    </message>
-    <message>
         <source>Delete the unfinished backup. Complete ones stay.</source>
         <translation>Supprimer la sauvegarde inachevée. Celles qui sont complètes restent.</translation>
-    </message>
-    <message>
-        <source>Download the running version too, for a rollback.</source>
-        <translation>Télécharger aussi la version actuelle, pour un retour en arrière.</translation>
     </message>
     <message>
         <source>Downloading and unpacking take time, but do not disturb users.</source>
@@ -18670,32 +18721,12 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Réinstaller {from} sur {nodes}. La configuration et la base restent telles quelles.</translation>
     </message>
     <message>
-        <source>Keep only the program, with the rights of the old one.</source>
-        <translation>Ne garder que le programme, avec les droits de l’ancien.</translation>
-    </message>
-    <message>
         <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
         <translation>Gardez l’ancienne version et le dump quelques jours&#xa0;; le reste ne sert plus.</translation>
     </message>
     <message>
-        <source>Make it ready for the switch, unless that has been done.</source>
-        <translation>Le préparer pour la bascule, sauf si elle a déjà eu lieu.</translation>
-    </message>
-    <message>
         <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
         <translation>Mattermost migre la base avant d’ouvrir son port. D’ici là, il refuse les connexions&#xa0;; ce n’est pas une panne.</translation>
-    </message>
-    <message>
-        <source>Move the new program in.</source>
-        <translation>Mettre le nouveau programme en place.</translation>
-    </message>
-    <message>
-        <source>Move the new program out, if it is in place.</source>
-        <translation>Retirer le nouveau programme, s’il est en place.</translation>
-    </message>
-    <message>
-        <source>Move the old program aside.</source>
-        <translation>Mettre l’ancien programme de côté.</translation>
     </message>
     <message>
         <source>Move the old program back.</source>
@@ -18704,10 +18735,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
         <translation>Aucune commande n’échoue, et mattermost version indique {to}. S’il ne se lance pas, vérifiez install.arch et la version de la glibc.</translation>
-    </message>
-    <message>
-        <source>Only the dump lets you go back to the database as it is now.</source>
-        <translation>Seul le dump permet de retrouver la base dans son état actuel.</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
@@ -18734,20 +18761,12 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Ce n’est terminé que lorsque Rollcall l’a vu sain et conforme au plan.</translation>
     </message>
     <message>
-        <source>Undo the copying that an earlier version of Rollcall began.</source>
-        <translation>Annuler la copie commencée par une version antérieure de Rollcall.</translation>
-    </message>
-    <message>
         <source>Unpack it beside the running program.</source>
         <translation>La décompresser à côté du programme en cours.</translation>
     </message>
     <message>
         <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
         <translation>grep indique la base et ses messages, et se termine par «&#xa0;Dump completed&#xa0;».</translation>
-    </message>
-    <message>
-        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore indique la base et ses messages. La dernière ligne est «&#xa0;The whole dump was read.&#xa0;»</translation>
     </message>
     <message>
         <source>{to} needs PostgreSQL {postgres} or later.</source>
@@ -19885,14 +19904,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Une sauvegarde endommagée ou incompatible est détectée avant toute modification.</translation>
     </message>
     <message>
-        <source>A full disk could stop the server or its database.</source>
-        <translation>Un disque plein pourrait arrêter le serveur ou sa base.</translation>
-    </message>
-    <message>
-        <source>Query the server that Mattermost will connect to.</source>
-        <translation>Interroger le serveur auquel Mattermost se connectera.</translation>
-    </message>
-    <message>
         <source>Back up to {backupFolder}</source>
         <translation>Sauvegarder dans {backupFolder}</translation>
     </message>
@@ -19901,64 +19912,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Reprendre les paramètres, les règles d’accès et le droit de créer des tables.</translation>
     </message>
     <message>
-        <source>Check for python3, which merges the settings.</source>
-        <translation>Vérifier la présence de python3, qui fusionne les paramètres.</translation>
-    </message>
-    <message>
-        <source>Check that the Compose files take the image and the folder from .env.</source>
-        <translation>Vérifier que les fichiers Compose lisent l’image et le dossier dans .env.</translation>
-    </message>
-    <message>
-        <source>Check that the backup is not from a newer version.</source>
-        <translation>Vérifier que la sauvegarde ne provient pas d’une version plus récente.</translation>
-    </message>
-    <message>
-        <source>Check that the configuration is kept in the same way.</source>
-        <translation>Vérifier que la configuration est stockée de la même façon.</translation>
-    </message>
-    <message>
-        <source>Check that the database has not been switched again since.</source>
-        <translation>Vérifier qu’il n’y a pas eu d’autre bascule de la base depuis.</translation>
-    </message>
-    <message>
         <source>Check that the earlier data is still there.</source>
         <translation>Vérifier que les données précédentes sont toujours là.</translation>
     </message>
     <message>
-        <source>Check that the folder of the uploads exists.</source>
-        <translation>Vérifier que le dossier des fichiers envoyés existe.</translation>
-    </message>
-    <message>
-        <source>Check that the server is the one in the plan.</source>
-        <translation>Vérifier que le serveur est bien celui du plan.</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a copy.</source>
-        <translation>Vérifier qu’il y a de la place pour une copie.</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a second database.</source>
-        <translation>Vérifier qu’il y a de la place pour une seconde base.</translation>
-    </message>
-    <message>
-        <source>Check that there is room in {backupFolder}</source>
-        <translation>Vérifier qu’il y a de la place dans {backupFolder}</translation>
-    </message>
-    <message>
-        <source>Check that this is a single server.</source>
-        <translation>Vérifier qu’il s’agit d’un serveur autonome.</translation>
-    </message>
-    <message>
         <source>Check the backup</source>
         <translation>Vérifier la sauvegarde</translation>
-    </message>
-    <message>
-        <source>Compare the size of the backup with the free space.</source>
-        <translation>Comparer la taille de la sauvegarde à l’espace libre.</translation>
-    </message>
-    <message>
-        <source>Compare the size of the database with the free space.</source>
-        <translation>Comparer la taille de la base à l’espace libre.</translation>
     </message>
     <message>
         <source>Confirm where the files are</source>
@@ -19973,20 +19932,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Copier les fichiers Compose et .env.</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
-        <translation>Copier les données vers PostgreSQL {pgTo} et comparer le nombre de lignes de chaque table</translation>
-    </message>
-    <message>
         <source>Copy the files. They may change during the copy.</source>
         <translation>Copier les fichiers. Si certains changent entre-temps, ce n’est pas une erreur.</translation>
-    </message>
-    <message>
-        <source>Copy with pg_upgrade, and count the rows before and after.</source>
-        <translation>Copier avec pg_upgrade, et compter les lignes avant et après.</translation>
-    </message>
-    <message>
-        <source>Count the rows on both servers.</source>
-        <translation>Compter les lignes sur les deux serveurs.</translation>
     </message>
     <message>
         <source>Count what users would lose.</source>
@@ -19995,10 +19942,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Decide whether to switch to the backup</source>
         <translation>Décider de basculer ou non sur la sauvegarde</translation>
-    </message>
-    <message>
-        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
-        <translation>Supprimer la copie, que personne n’a utilisée. PostgreSQL {pgTo} reste installé.</translation>
     </message>
     <message>
         <source>Delete the restored copy, which nobody has used.</source>
@@ -20013,16 +19956,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Supprimer la copie inutilisée</translation>
     </message>
     <message>
-        <source>Stop the container that made the copy.</source>
-        <translation>Arrêter le conteneur qui a fait la copie.</translation>
-    </message>
-    <message>
         <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>Tout revient à l’état de la sauvegarde, y compris les modifications, les suppressions et les mots de passe.</translation>
-    </message>
-    <message>
-        <source>Gather the statistics for fast queries.</source>
-        <translation>Collecter les statistiques pour des requêtes rapides.</translation>
     </message>
     <message>
         <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
@@ -20031,14 +19966,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Give other roles the rights that they have now.</source>
         <translation>Donner aux autres rôles leurs droits actuels.</translation>
-    </message>
-    <message>
-        <source>Give the new server the port of the old one.</source>
-        <translation>Attribuer au nouveau serveur le port de l’ancien.</translation>
-    </message>
-    <message>
-        <source>Give the old server its port back, and start it.</source>
-        <translation>Rendre son port à l’ancien serveur et le démarrer.</translation>
     </message>
     <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
@@ -20089,40 +20016,16 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Mettre de côté les fichiers restaurés et remettre les précédents.</translation>
     </message>
     <message>
-        <source>Note it as the last backup of this installation.</source>
-        <translation>La noter comme dernière sauvegarde de cette installation.</translation>
-    </message>
-    <message>
         <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
         <translation>Collez la sortie de la dernière commande. Ou confirmez que toutes les commandes ont réussi.</translation>
-    </message>
-    <message>
-        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
-        <translation>Collez la sortie des deux dernières commandes. Ou confirmez que les deux ont réussi.</translation>
-    </message>
-    <message>
-        <source>Paste the output. Or confirm that the row counts match for every table.</source>
-        <translation>Collez la sortie. Ou confirmez que le nombre de lignes concorde pour chaque table.</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
         <translation>Collez la sortie. Ou confirmez que la base tourne sous PostgreSQL {pgTo}.</translation>
     </message>
     <message>
-        <source>Point .env at the new image and the copy, and start the database.</source>
-        <translation>Faire pointer .env vers la nouvelle image et la copie, puis démarrer la base.</translation>
-    </message>
-    <message>
         <source>Pull the new image.</source>
         <translation>Télécharger la nouvelle image.</translation>
-    </message>
-    <message>
-        <source>Put the old lines back into .env, and start the database.</source>
-        <translation>Remettre les anciennes lignes dans .env, puis démarrer la base.</translation>
-    </message>
-    <message>
-        <source>Read each archive to its end.</source>
-        <translation>Lire chaque archive jusqu’au bout.</translation>
     </message>
     <message>
         <source>Read the whole dump.</source>
@@ -20141,14 +20044,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rollcall n’a pas pu lire cette information&#xa0;: les étapes utilisent donc les dossiers habituels.</translation>
     </message>
     <message>
-        <source>Start the new version beside the old one.</source>
-        <translation>Démarrer la nouvelle version à côté de l’ancienne.</translation>
-    </message>
-    <message>
-        <source>Stop the new server, and keep it from starting at boot.</source>
-        <translation>Arrêter le nouveau serveur et désactiver son lancement au démarrage.</translation>
-    </message>
-    <message>
         <source>Swap the databases in one transaction.</source>
         <translation>Permuter les bases en une seule transaction.</translation>
     </message>
@@ -20161,16 +20056,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rebasculer sur les données précédentes</translation>
     </message>
     <message>
-        <source>Switch to PostgreSQL {pgTo}</source>
-        <translation>Basculer sur PostgreSQL {pgTo}</translation>
-    </message>
-    <message>
         <source>Switch to the restored data, and keep what it replaces</source>
         <translation>Basculer sur les données restaurées et conserver celles qu’elles remplacent</translation>
-    </message>
-    <message>
-        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
-        <translation>La copie est créée dans {newDbFolder}. Les anciennes données de {dbFolder} sont seulement lues.</translation>
     </message>
     <message>
         <source>The last line shows how much is missing from the backup.</source>
@@ -20183,18 +20070,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>The last line is the version of PostgreSQL.</source>
         <translation>La dernière ligne est la version de PostgreSQL.</translation>
-    </message>
-    <message>
-        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
-        <translation>Les lignes «&#xa0;The whole dump was read.&#xa0;» et «&#xa0;Every archive was read.&#xa0;»</translation>
-    </message>
-    <message>
-        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
-        <translation>Le nombre de tables, puis «&#xa0;The row counts match for every table.&#xa0;»</translation>
-    </message>
-    <message>
-        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
-        <translation>L’ancien serveur s’arrête. Ses données restent dans {dbFolder} jusqu’à ce que vous les supprimiez.</translation>
     </message>
     <message>
         <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
@@ -20300,22 +20175,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
         <translation>Rollcall n’a pas trouvé la base de données sur l’hôte du serveur. Pour qu’il puisse en exécuter les commandes, définissez ssh.database dans le fichier du cluster.</translation>
-    </message>
-    <message>
-        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
-        <translation>Vérifier qu’aucune sauvegarde n’a été restaurée depuis, car ses fichiers ne correspondraient pas aux anciennes données.</translation>
-    </message>
-    <message>
-        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
-        <translation>Vérifier qu’aucun lien ne mène ailleurs, car la sauvegarde ne contiendrait que le lien.</translation>
-    </message>
-    <message>
-        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
-        <translation>Vérifier que rien n’est monté dans les dossiers, car cela ne pourrait pas être mis de côté.</translation>
-    </message>
-    <message>
-        <source>Check that the database exists.</source>
-        <translation>Vérifier que la base de données existe.</translation>
     </message>
     <message>
         <source>Confirm which database is meant</source>
@@ -20666,6 +20525,444 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
         <translation>Relancez les runners en pause. Puis connectez-vous, clonez et poussez. Si vous avez créé /etc/gitlab/skip-auto-backup, supprimez-le maintenant.</translation>
+    </message>
+    <message>
+        <source>This backup has no uploads.</source>
+        <translation>Cette sauvegarde ne contient pas de fichiers envoyés.</translation>
+    </message>
+    <message>
+        <source>The backup has no uploads, so the current ones stay as they are.</source>
+        <translation>La sauvegarde ne contient pas de fichiers envoyés ; les fichiers actuels restent donc tels quels.</translation>
+    </message>
+    <message>
+        <source>Uploads that exist, but were left out: {lost} of {named}.</source>
+        <translation>Fichiers envoyés qui existent mais ont été omis : {lost} sur {named}.</translation>
+    </message>
+    <message>
+        <source>The newest upload that the database names is not in this folder, so it may be the wrong one.</source>
+        <translation>Le dernier fichier envoyé référencé dans la base n’est pas dans ce dossier, qui n’est donc peut-être pas le bon.</translation>
+    </message>
+    <message>
+        <source>The backup lacks the newest upload that its database names. To keep the current uploads, restore only its database.dump.</source>
+        <translation>Il manque à la sauvegarde le dernier fichier envoyé référencé dans sa base. Pour garder les fichiers actuels, ne restaurez que son database.dump.</translation>
+    </message>
+    <message>
+        <source>Uploads that the database names: {named}. Files: {stored}. They are on different hosts, so no names were compared.</source>
+        <translation>Fichiers envoyés référencés dans la base : {named}. Fichiers stockés : {stored}. Base et fichiers étant sur des hôtes différents, les noms n’ont pas été comparés.</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
+        <translation>Attention : fichiers envoyés présents : seulement {found} sur {named}. Les autres manquaient déjà lors de la sauvegarde.</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads are in the backup.</source>
+        <translation>Fichiers envoyés présents dans la sauvegarde : {found} sur {named}.</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads have their file.</source>
+        <translation>Fichiers envoyés présents : {found} sur {named}.</translation>
+    </message>
+    <message>
+        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <translation>{uploads} Rollcall ne pourrait pas restaurer la sauvegarde ici, car aucun superutilisateur de PostgreSQL n’est autorisé à se connecter.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}, not {expected}.</source>
+        <translation>La base tourne sous PostgreSQL {postgresql}, et non {expected}.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}.</source>
+        <translation>La base tourne sous PostgreSQL {postgresql}.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {postgresql} has the old server&apos;s rows ({rows}), tables ({tables}), roles ({roles}), extensions and settings. Nothing was written since the count.</source>
+        <translation>PostgreSQL {postgresql} contient les lignes ({rows}), tables ({tables}), rôles ({roles}), extensions et paramètres de l’ancien serveur. Rien n’a été écrit depuis le comptage.</translation>
+    </message>
+    <message>
+        <source>Mattermost is not connected to this database. Check which one its data source names.</source>
+        <translation>Mattermost n’est pas connecté à cette base. Vérifiez laquelle est indiquée dans sa source de données.</translation>
+    </message>
+    <message>
+        <source>Files beside the configuration, such as certificates or variables, differ from those before the restore.</source>
+        <translation>Des fichiers situés à côté de la configuration, comme des certificats ou des variables, diffèrent de ceux d’avant la restauration.</translation>
+    </message>
+    <message>
+        <source>The database takes a write. Connections to it: {connections}.</source>
+        <translation>La base accepte les écritures. Connexions à la base : {connections}.</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of the step&apos;s scripts.</source>
+        <translation>Ce n’est pas la sortie complète des scripts de l’étape.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has answered since its service was stopped.</source>
+        <translation>
+            <numerusform>{nodes} a répondu depuis l’arrêt de son service.</numerusform>
+            <numerusform>{nodes} ont répondu depuis l’arrêt de leur service.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The host of {nodes} has stopped the service.</source>
+        <translation>
+            <numerusform>L’hôte de {nodes} a arrêté le service.</numerusform>
+            <numerusform>Les hôtes de {nodes} ont arrêté le service.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup</source>
+        <translation>Une sauvegarde</translation>
+    </message>
+    <message>
+        <source>Without it, the site cannot be restored to that time.</source>
+        <translation>Sans elle, le site ne peut pas être restauré à cette date.</translation>
+    </message>
+    <message>
+        <source>The data that a restore replaced</source>
+        <translation>Les données remplacées par une restauration</translation>
+    </message>
+    <message>
+        <source>Without it, that restore cannot be rolled back.</source>
+        <translation>Sans elles, cette restauration ne peut pas être annulée.</translation>
+    </message>
+    <message>
+        <source>The data of a restore that was given up or rolled back</source>
+        <translation>Les données d’une restauration abandonnée ou annulée</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that rollback is lost.</source>
+        <translation>Sans elles, ce que les utilisateurs ont écrit avant ce retour arrière est perdu.</translation>
+    </message>
+    <message>
+        <source>The spare program of an upgrade</source>
+        <translation>Le programme mis de côté lors d’une mise à niveau</translation>
+    </message>
+    <message>
+        <source>Without it, the upgrade from {from} to {to} cannot be rolled back.</source>
+        <translation>Sans lui, la mise à niveau de {from} vers {to} ne peut pas être annulée.</translation>
+    </message>
+    <message>
+        <source>The copy that an upgrade of PostgreSQL made</source>
+        <translation>La copie créée par une mise à niveau de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that upgrade was rolled back is lost.</source>
+        <translation>Sans elle, ce que les utilisateurs ont écrit avant l’annulation de cette mise à niveau est perdu.</translation>
+    </message>
+    <message>
+        <source>The data from before an upgrade of PostgreSQL</source>
+        <translation>Les données d’avant une mise à niveau de PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Without it, that upgrade cannot be rolled back.</source>
+        <translation>Sans elles, cette mise à niveau ne peut pas être annulée.</translation>
+    </message>
+    <message>
+        <source>Rollcall always keeps the newest full backup.</source>
+        <translation>Rollcall conserve toujours la dernière sauvegarde complète.</translation>
+    </message>
+    <message>
+        <source>A switch was left half done, and needs it.</source>
+        <translation>Une bascule restée inachevée en a besoin.</translation>
+    </message>
+    <message>
+        <source>A procedure has locked {host}, or holds its server stopped. Finish or abort that first.</source>
+        <translation>Une procédure a verrouillé {host} ou maintient son serveur à l’arrêt. Terminez-la ou abandonnez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>Only {host} can tell whether it is the newest full backup.</source>
+        <translation>Seul {host} peut indiquer s’il s’agit de la dernière sauvegarde complète.</translation>
+    </message>
+    <message>
+        <source>It is in use.</source>
+        <translation>En cours d’utilisation.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL could not be asked, so databases that a restore has kept are not listed.</source>
+        <translation>PostgreSQL n’a pas pu être interrogé ; les bases conservées par une restauration ne sont donc pas listées.</translation>
+    </message>
+    <message>
+        <source>An unfinished procedure needs it. Finish or abort that first: {journal}</source>
+        <translation>Une procédure inachevée en a besoin. Terminez-la ou abandonnez-la d’abord : {journal}</translation>
+    </message>
+    <message>
+        <source>What is deleted cannot be brought back.</source>
+        <translation>Ce qui est supprimé ne peut pas être récupéré.</translation>
+    </message>
+    <message>
+        <source>{service} on {node} was made with several env files, and these steps can pass on only one. Merge them, and create the container again.</source>
+        <translation>{service} sur {node} a été créé avec plusieurs fichiers env, or ces étapes ne peuvent en transmettre qu’un. Fusionnez-les, puis recréez le conteneur.</translation>
+    </message>
+    <message>
+        <source>The Compose file has the mount for PostgreSQL 18 or later. Choose such a version.</source>
+        <translation>Le fichier Compose contient le montage prévu pour PostgreSQL 18 ou ultérieur. Choisissez une de ces versions.</translation>
+    </message>
+    <message>
+        <source>These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has none. Follow Mattermost&apos;s page “Upgrade PostgreSQL” instead.</source>
+        <translation>Ces étapes nécessitent les outils PostgreSQL de Debian ou d’Ubuntu, absents de cet hôte. Suivez plutôt la page « Upgrade PostgreSQL » de Mattermost.</translation>
+    </message>
+    <message>
+        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
+        <translation>Le dossier du fichier de configuration contient d’autres éléments, qu’une restauration remplacerait. Placez ce fichier dans un dossier dédié, ou ne restaurez que database.dump.</translation>
+    </message>
+    <message>
+        <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>
+        <translation>L’index de recherche n’est pas restauré. Purgez-le ensuite et relancez l’indexation dans la System Console.</translation>
+    </message>
+    <message>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <translation>Le montage du fichier Compose ne correspond pas au PostgreSQL en cours d’exécution. Si son conteneur est recréé, il démarrera sans vos données.</translation>
+    </message>
+    <message>
+        <source>Docker on {node} is rootless. These steps use sudo, which would reach another engine.</source>
+        <translation>Docker est en mode rootless sur {node}. Ces étapes utilisent sudo et s’adresseraient donc à un autre moteur.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
+        <translation>sudo exige un mot de passe sur {node} ; Rollcall ne peut donc pas exécuter ces étapes pour vous. Autorisez sudo sans mot de passe (NOPASSWD), ou suivez-les à la main.</translation>
+    </message>
+    <message>
+        <source>The backup does not name its version, so it is not known whether it fits this server.</source>
+        <translation>La sauvegarde n’indique pas sa version ; on ne sait donc pas si elle convient à ce serveur.</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <translation>La sauvegarde provient de la version {from}. Ce serveur n’indique pas sa version ; si elle est plus récente, lisez les notes de mise à niveau.</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}, and this server runs {to}.</source>
+        <translation>La sauvegarde provient de la version {from}, et ce serveur exécute la version {to}.</translation>
+    </message>
+    <message>
+        <source>A backup of {from} cannot be restored on {to}.</source>
+        <translation>Une sauvegarde de la version {from} ne peut pas être restaurée sur la version {to}.</translation>
+    </message>
+    <message>
+        <source>{owner} is changing {host}, and was at the step “{step}” at {time}. If that run has ended for good, release its lock there: {command}</source>
+        <translation>{owner} modifie {host} et en était à l’étape « {step} » ({time}). Si cette exécution est définitivement terminée, libérez son verrou sur cet hôte : {command}</translation>
+    </message>
+    <message>
+        <source>The changes that are to be rolled back are still in place.</source>
+        <translation>Les modifications à annuler sont toujours en place.</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log; if it is ready, reload the proxy, which may still use an old address.</source>
+        <translation>D’après l’hôte, le service tourne. Lisez son journal ; s’il est prêt, rechargez le proxy, qui utilise peut-être encore une ancienne adresse.</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log, then fix the cause or roll back.</source>
+        <translation>D’après l’hôte, le service tourne. Lisez son journal, puis corrigez la cause ou revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>Either the service does not run, or the proxy does not reach it. Read its log, then fix the cause or roll back.</source>
+        <translation>Soit le service ne tourne pas, soit le proxy ne l’atteint pas. Lisez le journal du service, puis corrigez la cause ou revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>Another run has locked a host.</source>
+        <translation>Une autre exécution a verrouillé un hôte.</translation>
+    </message>
+    <message>
+        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <translation>Jusqu’à la fin, Rollcall verrouille chaque hôte où il utilise sudo pour en exclure les autres exécutions.</translation>
+    </message>
+    <message>
+        <source>The copy on {host} has taken more than {time}.</source>
+        <translation>La copie sur {host} dure depuis plus de {time}.</translation>
+    </message>
+    <message>
+        <source>Something started it again, or install.service in the cluster file names another service.</source>
+        <translation>Quelque chose l’a redémarré, ou install.service désigne un autre service dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>{host} may still be locked ({why}). Run this there: {command}</source>
+        <translation>{host} est peut-être encore verrouillé ({why}). Exécutez-y ceci : {command}</translation>
+    </message>
+    <message>
+        <source>A healthy server may still be connected to another database.</source>
+        <translation>Même sain, un serveur peut être connecté à une autre base.</translation>
+    </message>
+    <message>
+        <source>Before you create the containers, see whether a project of another name has the same files. If so, set install.composeProject in the cluster file.</source>
+        <translation>Avant de créer les conteneurs, vérifiez si un projet d’un autre nom utilise les mêmes fichiers. Si oui, définissez install.composeProject dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>Check that it accepts the settings.</source>
+        <translation>Vérifier que la nouvelle version accepte les paramètres.</translation>
+    </message>
+    <message>
+        <source>Check that the folders can be swapped.</source>
+        <translation>Vérifier que les dossiers peuvent être permutés.</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the new database</source>
+        <translation>Vérifier que le site utilise la nouvelle base</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the restored data</source>
+        <translation>Vérifier que le site utilise les données restaurées</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server, with room for a copy.</source>
+        <translation>Vérifier qu’il s’agit d’un serveur unique, avec de la place pour une copie.</translation>
+    </message>
+    <message>
+        <source>Check the folders, and that there is room.</source>
+        <translation>Vérifier les dossiers et l’espace disponible.</translation>
+    </message>
+    <message>
+        <source>Compare the two servers.</source>
+        <translation>Comparer les deux serveurs.</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, compare it, and switch</source>
+        <translation>Copier les données vers PostgreSQL {pgTo}, les comparer et basculer</translation>
+    </message>
+    <message>
+        <source>Count Mattermost&apos;s connections, and try a write.</source>
+        <translation>Compter les connexions de Mattermost et tenter une écriture.</translation>
+    </message>
+    <message>
+        <source>Count what the old server holds.</source>
+        <translation>Compter ce que contient l’ancien serveur.</translation>
+    </message>
+    <message>
+        <source>Delete {keptItems}</source>
+        <translation>Supprimer {keptItems}</translation>
+    </message>
+    <message>
+        <source>Delete {keptSize} that procedures have kept</source>
+        <translation>Supprimer {keptSize} de données conservées par les procédures</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from starting, and make sure that it is stopped.</source>
+        <translation>Empêcher Mattermost de démarrer et s’assurer qu’il est arrêté.</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <translation>Empêcher Mattermost d’accéder à la base et s’assurer qu’il est arrêté.</translation>
+    </message>
+    <message>
+        <source>Keep this server&apos;s certificates and variables.</source>
+        <translation>Conserver les certificats et les variables de ce serveur.</translation>
+    </message>
+    <message>
+        <source>List the uploads that the database names.</source>
+        <translation>Lister les fichiers envoyés référencés dans la base.</translation>
+    </message>
+    <message>
+        <source>List what procedures have kept</source>
+        <translation>Lister ce que les procédures ont conservé</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads in the archive.</source>
+        <translation>Chercher chacun de ces fichiers dans l’archive.</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads.</source>
+        <translation>Chercher chacun de ces fichiers.</translation>
+    </message>
+    <message>
+        <source>Move the old program aside, and the new one in.</source>
+        <translation>Mettre l’ancien programme de côté et le nouveau en place.</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now. This backup goes to {backup}, and has no uploads.</source>
+        <translation>Seul le dump permet de retrouver la base dans son état actuel. Cette sauvegarde est placée dans {backup} et ne contient pas les fichiers envoyés.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <translation>Collez la sortie de la première commande. Ou confirmez que cette version peut fonctionner avec les données de la version sauvegardée.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that Mattermost is connected to this database.</source>
+        <translation>Collez la sortie. Ou confirmez que Mattermost est connecté à cette base.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every command succeeded.</source>
+        <translation>Collez la sortie. Ou confirmez que toutes les commandes ont réussi.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that it ends with left=0 on each host.</source>
+        <translation>Collez la sortie. Ou confirmez qu’elle se termine par left=0 sur chaque hôte.</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that no upload is missing.</source>
+        <translation>Collez la sortie. Ou confirmez qu’aucun fichier envoyé ne manque.</translation>
+    </message>
+    <message>
+        <source>Purge the caches</source>
+        <translation>Purger les caches</translation>
+    </message>
+    <message>
+        <source>Redis still holds users, roles and posts from before the restore. Press Purge All Caches under System Console &gt; Environment &gt; Web Server.</source>
+        <translation>Redis contient encore des utilisateurs, des rôles et des messages d’avant la restauration. Cliquez sur « Purge All Caches » dans System Console &gt; Environment &gt; Web Server.</translation>
+    </message>
+    <message>
+        <source>Set install.composeProject to {projects.other} in the cluster file, and check again. Starting a second project could run two databases on the same data.</source>
+        <translation>Définissez install.composeProject sur {projects.other} dans le fichier de cluster, puis vérifiez à nouveau. Démarrer un second projet pourrait faire tourner deux bases sur les mêmes données.</translation>
+    </message>
+    <message>
+        <source>Start the old server in its place.</source>
+        <translation>Démarrer l’ancien serveur à sa place.</translation>
+    </message>
+    <message>
+        <source>Switch, unless anything was written since the count.</source>
+        <translation>Basculer, sauf en cas d’écriture depuis le comptage.</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data stays in {dbFolder} until you delete it.</source>
+        <translation>La copie est placée dans {newDbFolder}. Les anciennes données restent dans {dbFolder} jusqu’à ce que vous les supprimiez.</translation>
+    </message>
+    <message>
+        <source>The last line is left=0.</source>
+        <translation>La dernière ligne est left=0.</translation>
+    </message>
+    <message>
+        <source>The line &quot;The whole dump was read.&quot;, and the counts of the uploads.</source>
+        <translation>La ligne « The whole dump was read. » et le décompte des fichiers envoyés.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Each host first checks again that none of it is needed.</source>
+        <translation>Cette action est irréversible. Chaque hôte revérifie d’abord qu’aucun de ces éléments n’est nécessaire.</translation>
+    </message>
+    <message>
+        <source>This changes nothing.</source>
+        <translation>Cela ne modifie rien.</translation>
+    </message>
+    <message>
+        <source>its containers belong to another Compose project</source>
+        <translation>ses conteneurs appartiennent à un autre projet Compose</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. Then comes the line &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore indique la base et ses messages. Vient ensuite la ligne « The whole dump was read. »</translation>
+    </message>
+    <message>
+        <source>the Compose project {projects.other} on {node} has the same files</source>
+        <translation>le projet Compose {projects.other} sur {node} utilise les mêmes fichiers</translation>
+    </message>
+    <message>
+        <source>the containers of {nodes} belonged to another Compose project</source>
+        <translation>les conteneurs de {nodes} appartenaient à un autre projet Compose</translation>
+    </message>
+    <message>
+        <source>It did not note that both servers&apos; data must stay.</source>
+        <translation>Elle n’a pas noté que les données des deux serveurs doivent être conservées.</translation>
+    </message>
+    <message>
+        <source>It kept the download and the old program in other places than the next steps expect.</source>
+        <translation>Elle a placé le téléchargement et l’ancien programme ailleurs que là où les étapes suivantes les attendent.</translation>
+    </message>
+    <message>
+        <source>Move them into place.</source>
+        <translation>Les déplacer au bon endroit.</translation>
+    </message>
+    <message>
+        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <translation>Remettre en ordre ce qu’une version antérieure de Rollcall a laissé sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Undo the copying that was cut off.</source>
+        <translation>Annuler la copie interrompue.</translation>
     </message>
 </context>
 <context>
@@ -23362,6 +23659,34 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>Saisissez la version cible, avec ses trois nombres.</translation>
     </message>
+    <message>
+        <source>This output is incomplete: it was cut short, or its lines were wrapped. Paste it again.</source>
+        <translation>Cette sortie est incomplète : elle a été tronquée, ou des retours à la ligne y ont été ajoutés. Collez-la à nouveau.</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of that host&apos;s script.</source>
+        <translation>Ce n’est pas la sortie complète du script de cet hôte.</translation>
+    </message>
+    <message>
+        <source>The list now has this host.</source>
+        <translation>La liste inclut désormais cet hôte.</translation>
+    </message>
+    <message>
+        <source>Measuring what procedures have kept…</source>
+        <translation>Mesure de ce que les procédures ont conservé…</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read what is kept on the hosts.</source>
+        <translation>Rollcall n’a pas lu ce qui est conservé sur les hôtes.</translation>
+    </message>
+    <message>
+        <source>Tick what is to be deleted.</source>
+        <translation>Cochez les éléments à supprimer.</translation>
+    </message>
+    <message>
+        <source>There is nothing to delete.</source>
+        <translation>Il n’y a rien à supprimer.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideForm</name>
@@ -23840,6 +24165,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Warnings</source>
         <translation>Avertissements</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>Exécuter ces commandes dans cet ordre ? Le premier échec arrête la suite. Si ssh ou sudo demande un mot de passe, votre terminal s’ouvre à la place.</translation>
     </message>
 </context>
 <context>
@@ -26117,6 +26446,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Until you upgrade the recorder, it does not read the database in its container.</source>
         <translation>Tant que vous n’avez pas mis à niveau l’enregistreur, il ne lit pas la base dans son conteneur.</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
+        <translation>Tant que vous n’avez pas mis à niveau l’enregistreur, il ne se connecte pas aux hôtes.</translation>
     </message>
 </context>
 <context>

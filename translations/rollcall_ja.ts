@@ -1601,6 +1601,18 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Service in Compose</source>
         <translation>Compose のサービス</translation>
     </message>
+    <message>
+        <source>the name of a Compose project</source>
+        <translation>Compose プロジェクト名</translation>
+    </message>
+    <message>
+        <source>Compose project</source>
+        <translation>Compose プロジェクト</translation>
+    </message>
+    <message>
+        <source>Compose env file</source>
+        <translation>Compose の env ファイル</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3027,6 +3039,61 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>GuideKept</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: the database %2</source>
+        <translation>%1: データベース %2</translation>
+    </message>
+    <message>
+        <source>Not read: %1</source>
+        <translation>未読み取り: %1</translation>
+    </message>
+    <message>
+        <source>Check the hosts over ssh</source>
+        <translation>ssh でホストを確認</translation>
+    </message>
+    <message>
+        <source>Read the List over ssh…</source>
+        <translation>ssh で一覧を取得…</translation>
+    </message>
+    <message>
+        <source>Without ssh: run a script that changes nothing, and paste what it prints</source>
+        <translation>ssh を使わない場合: 何も変更しないスクリプトを実行し、出力を貼り付ける</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>%1の出力</translation>
+    </message>
+    <message>
+        <source>Use for the List</source>
+        <translation>一覧に使用</translation>
+    </message>
+    <message>
+        <source>Can be deleted</source>
+        <translation>削除可能</translation>
+    </message>
+    <message>
+        <source>Still needed</source>
+        <translation>引き続き必要</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>ありません。</translation>
+    </message>
+    <message>
+        <source>Check Now</source>
+        <translation>今すぐチェック</translation>
+    </message>
+    <message>
+        <source>All steps and commands (%1)</source>
+        <translation>すべてのステップとコマンド（%1）</translation>
+    </message>
+</context>
+<context>
     <name>GuideOutlook</name>
     <message>
         <source>Docker Compose, container %1</source>
@@ -3631,6 +3698,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Check Now</source>
         <translation>今すぐチェック</translation>
     </message>
+    <message>
+        <source>What was compared</source>
+        <translation>比較した内容</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3796,6 +3867,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Restore a backup</source>
         <translation>バックアップの復元</translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation>クリーンアップ</translation>
     </message>
 </context>
 <context>
@@ -15495,14 +15570,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>十分な数のレプリカがストリーミング中の場合のみ、設定を変更します。</translation>
     </message>
     <message>
-        <source>Check that the dump can be read.</source>
-        <translation>ダンプを読み取れることを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that the new program runs on this machine.</source>
-        <translation>新しいプログラムがこのマシンで動作することを確認します。</translation>
-    </message>
-    <message>
         <source>Copy the configuration.</source>
         <translation>設定をコピーします。</translation>
     </message>
@@ -18221,14 +18288,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>プロキシですべてのリクエストを記録するか、proxy.accessLogを設定</translation>
     </message>
     <message>
-        <source>Check that there is room for both versions of the program.</source>
-        <translation>新旧両方のプログラムを置ける空き容量があるか確認します。</translation>
-    </message>
-    <message>
-        <source>Delete what an earlier attempt left half done.</source>
-        <translation>前回の作業で残った未完了のファイルを削除します。</translation>
-    </message>
-    <message>
         <source>Give Rollcall the token of a bot account, or turn the canary off.</source>
         <translation>Rollcallにボットアカウントのトークンを設定するか、カナリアを無効にしてください。</translation>
     </message>
@@ -18431,16 +18490,8 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>旧プログラムが残っていることを確認します。</translation>
     </message>
     <message>
-        <source>Check that the unit and the folder exist.</source>
-        <translation>ユニットとフォルダーがあることを確認します。</translation>
-    </message>
-    <message>
         <source>Delete the unfinished backup. Complete ones stay.</source>
         <translation>未完了のバックアップを削除します。完了したものは残ります。</translation>
-    </message>
-    <message>
-        <source>Download the running version too, for a rollback.</source>
-        <translation>ロールバックに備えて現行バージョンもダウンロードします。</translation>
     </message>
     <message>
         <source>Downloading and unpacking take time, but do not disturb users.</source>
@@ -18451,32 +18502,12 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{nodes} に {from} を再インストールします。設定とデータベースはそのままです。</translation>
     </message>
     <message>
-        <source>Keep only the program, with the rights of the old one.</source>
-        <translation>プログラムだけを残し、旧プログラムと同じ権限にします。</translation>
-    </message>
-    <message>
         <source>Keep the old version and the dump for a few days; the rest is not needed any more.</source>
         <translation>旧バージョンとダンプは数日間残してください。それ以外はもう必要ありません。</translation>
     </message>
     <message>
-        <source>Make it ready for the switch, unless that has been done.</source>
-        <translation>切り替えがまだであれば、その準備をします。</translation>
-    </message>
-    <message>
         <source>Mattermost migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
         <translation>Mattermost はポートを開く前にデータベースを移行します。それまでは接続を拒否しますが、障害ではありません。</translation>
-    </message>
-    <message>
-        <source>Move the new program in.</source>
-        <translation>新しいプログラムを所定の場所に移動します。</translation>
-    </message>
-    <message>
-        <source>Move the new program out, if it is in place.</source>
-        <translation>新しいプログラムが配置済みであれば退避します。</translation>
-    </message>
-    <message>
-        <source>Move the old program aside.</source>
-        <translation>旧プログラムを退避します。</translation>
     </message>
     <message>
         <source>Move the old program back.</source>
@@ -18485,10 +18516,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>No command fails, and mattermost version names {to}. If it does not run, check install.arch and the version of glibc.</source>
         <translation>どのコマンドも失敗せず、mattermost version が {to} を表示します。実行できない場合は install.arch と glibc のバージョンを確認してください。</translation>
-    </message>
-    <message>
-        <source>Only the dump lets you go back to the database as it is now.</source>
-        <translation>データベースを現在の状態に戻せるのはダンプだけです。</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {postgres} or later.</source>
@@ -18515,20 +18542,12 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>正常で計画どおりであることを Rollcall が確認した時点で完了します。</translation>
     </message>
     <message>
-        <source>Undo the copying that an earlier version of Rollcall began.</source>
-        <translation>以前のバージョンの Rollcall が始めたコピーを元に戻します。</translation>
-    </message>
-    <message>
         <source>Unpack it beside the running program.</source>
         <translation>実行中のプログラムの隣に展開します。</translation>
     </message>
     <message>
         <source>grep names the database and its posts, and ends with &quot;Dump completed&quot;.</source>
         <translation>grep がデータベース名と投稿のテーブルを表示し、「Dump completed」で終わります。</translation>
-    </message>
-    <message>
-        <source>pg_restore names the database and its posts. The last line is &quot;The whole dump was read.&quot;</source>
-        <translation>pg_restore がデータベース名と投稿のテーブルを表示します。最後の行は「The whole dump was read.」です。</translation>
     </message>
     <message>
         <source>{to} needs PostgreSQL {postgres} or later.</source>
@@ -19661,14 +19680,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バックアップの破損や不適合を、変更を加える前に検出します。</translation>
     </message>
     <message>
-        <source>A full disk could stop the server or its database.</source>
-        <translation>ディスクが満杯になると、サーバーやデータベースが停止するおそれがあります。</translation>
-    </message>
-    <message>
-        <source>Query the server that Mattermost will connect to.</source>
-        <translation>Mattermost の接続先となるサーバーに問い合わせます。</translation>
-    </message>
-    <message>
         <source>Back up to {backupFolder}</source>
         <translation>{backupFolder} にバックアップ</translation>
     </message>
@@ -19677,64 +19688,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>設定、アクセスルール、テーブルの作成権限を引き継ぎます。</translation>
     </message>
     <message>
-        <source>Check for python3, which merges the settings.</source>
-        <translation>設定のマージに使う python3 があることを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that the Compose files take the image and the folder from .env.</source>
-        <translation>Compose ファイルがイメージとフォルダーを .env から取得していることを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that the backup is not from a newer version.</source>
-        <translation>バックアップが、より新しいバージョンのものでないことを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that the configuration is kept in the same way.</source>
-        <translation>設定の保存方式が同じであることを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that the database has not been switched again since.</source>
-        <translation>その後、データベースが再度切り替えられていないことを確認します。</translation>
-    </message>
-    <message>
         <source>Check that the earlier data is still there.</source>
         <translation>以前のデータが残っていることを確認します。</translation>
     </message>
     <message>
-        <source>Check that the folder of the uploads exists.</source>
-        <translation>アップロードファイルのフォルダーが存在することを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that the server is the one in the plan.</source>
-        <translation>サーバーが計画どおりのものであることを確認します。</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a copy.</source>
-        <translation>コピー用の空き容量があるか確認します。</translation>
-    </message>
-    <message>
-        <source>Check that there is room for a second database.</source>
-        <translation>2つ目のデータベースを置ける空き容量があるか確認します。</translation>
-    </message>
-    <message>
-        <source>Check that there is room in {backupFolder}</source>
-        <translation>{backupFolder} の空き容量を確認</translation>
-    </message>
-    <message>
-        <source>Check that this is a single server.</source>
-        <translation>単一サーバー構成であることを確認します。</translation>
-    </message>
-    <message>
         <source>Check the backup</source>
         <translation>バックアップを確認</translation>
-    </message>
-    <message>
-        <source>Compare the size of the backup with the free space.</source>
-        <translation>バックアップのサイズと空き容量を比較します。</translation>
-    </message>
-    <message>
-        <source>Compare the size of the database with the free space.</source>
-        <translation>データベースのサイズと空き容量を比較します。</translation>
     </message>
     <message>
         <source>Confirm where the files are</source>
@@ -19749,20 +19708,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Compose ファイルと .env をコピーします。</translation>
     </message>
     <message>
-        <source>Copy the data to PostgreSQL {pgTo}, and compare the row counts</source>
-        <translation>データを PostgreSQL {pgTo} にコピーし、各テーブルの行数を比較</translation>
-    </message>
-    <message>
         <source>Copy the files. They may change during the copy.</source>
         <translation>ファイルをコピーします。途中で変更されるファイルがあってもエラーにはなりません。</translation>
-    </message>
-    <message>
-        <source>Copy with pg_upgrade, and count the rows before and after.</source>
-        <translation>pg_upgrade でコピーし、前後の行数を数えます。</translation>
-    </message>
-    <message>
-        <source>Count the rows on both servers.</source>
-        <translation>両方のサーバーで行数を数えます。</translation>
     </message>
     <message>
         <source>Count what users would lose.</source>
@@ -19771,10 +19718,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Decide whether to switch to the backup</source>
         <translation>バックアップに切り替えるかどうかを判断</translation>
-    </message>
-    <message>
-        <source>Delete the copy, which nobody has used. PostgreSQL {pgTo} stays installed.</source>
-        <translation>未使用のコピーを削除します。PostgreSQL {pgTo} はインストールされたままです。</translation>
     </message>
     <message>
         <source>Delete the restored copy, which nobody has used.</source>
@@ -19789,16 +19732,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>未使用のコピーを削除</translation>
     </message>
     <message>
-        <source>Stop the container that made the copy.</source>
-        <translation>コピーを作成したコンテナーを終了します。</translation>
-    </message>
-    <message>
         <source>Everything goes back to the time of the backup, including edits, deletions and passwords.</source>
         <translation>編集、削除、パスワードも含め、すべてがバックアップ時点に戻ります。</translation>
-    </message>
-    <message>
-        <source>Gather the statistics for fast queries.</source>
-        <translation>クエリを高速化するために統計情報を収集します。</translation>
     </message>
     <message>
         <source>Get PostgreSQL {pgTo}, and check that there is room for a copy</source>
@@ -19807,14 +19742,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Give other roles the rights that they have now.</source>
         <translation>他のロールに現在と同じ権限を付与します。</translation>
-    </message>
-    <message>
-        <source>Give the new server the port of the old one.</source>
-        <translation>新サーバーに旧サーバーのポートを割り当てます。</translation>
-    </message>
-    <message>
-        <source>Give the old server its port back, and start it.</source>
-        <translation>旧サーバーのポートを元に戻して起動します。</translation>
     </message>
     <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
@@ -19865,40 +19792,16 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>復元したファイルを退避し、以前のファイルを戻します。</translation>
     </message>
     <message>
-        <source>Note it as the last backup of this installation.</source>
-        <translation>この環境の最新のバックアップとして記録します。</translation>
-    </message>
-    <message>
         <source>Paste the output of the last command. Or confirm that every command succeeded.</source>
         <translation>最後のコマンドの出力を貼り付けるか、すべてのコマンドが成功したことを確認してください。</translation>
-    </message>
-    <message>
-        <source>Paste the output of the last two commands. Or confirm that both succeeded.</source>
-        <translation>最後の2つのコマンドの出力を貼り付けるか、両方が成功したことを確認してください。</translation>
-    </message>
-    <message>
-        <source>Paste the output. Or confirm that the row counts match for every table.</source>
-        <translation>出力を貼り付けるか、各テーブルの行数が一致していることを確認してください。</translation>
     </message>
     <message>
         <source>Paste the output. Or confirm that the database runs PostgreSQL {pgTo}.</source>
         <translation>出力を貼り付けるか、データベースが PostgreSQL {pgTo} であることを確認してください。</translation>
     </message>
     <message>
-        <source>Point .env at the new image and the copy, and start the database.</source>
-        <translation>.env に新しいイメージとコピーを指定し、データベースを起動します。</translation>
-    </message>
-    <message>
         <source>Pull the new image.</source>
         <translation>新しいイメージを取得します。</translation>
-    </message>
-    <message>
-        <source>Put the old lines back into .env, and start the database.</source>
-        <translation>.env の行を元に戻し、データベースを起動します。</translation>
-    </message>
-    <message>
-        <source>Read each archive to its end.</source>
-        <translation>各アーカイブを最後まで読み取ります。</translation>
     </message>
     <message>
         <source>Read the whole dump.</source>
@@ -19917,14 +19820,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Rollcall がこの情報を読み取れなかったため、標準のフォルダーを使用します。</translation>
     </message>
     <message>
-        <source>Start the new version beside the old one.</source>
-        <translation>旧バージョンと並行して新バージョンを起動します。</translation>
-    </message>
-    <message>
-        <source>Stop the new server, and keep it from starting at boot.</source>
-        <translation>新サーバーを停止し、自動起動を無効にします。</translation>
-    </message>
-    <message>
         <source>Swap the databases in one transaction.</source>
         <translation>1つのトランザクションでデータベースを入れ替えます。</translation>
     </message>
@@ -19937,16 +19832,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>以前のデータに切り戻す</translation>
     </message>
     <message>
-        <source>Switch to PostgreSQL {pgTo}</source>
-        <translation>PostgreSQL {pgTo} に切り替える</translation>
-    </message>
-    <message>
         <source>Switch to the restored data, and keep what it replaces</source>
         <translation>復元したデータに切り替え、元のデータを保持する</translation>
-    </message>
-    <message>
-        <source>The copy goes to {newDbFolder}. The old data in {dbFolder} is only read.</source>
-        <translation>コピー先は {newDbFolder} です。{dbFolder} の旧データは読み取るだけです。</translation>
     </message>
     <message>
         <source>The last line shows how much is missing from the backup.</source>
@@ -19959,18 +19846,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>The last line is the version of PostgreSQL.</source>
         <translation>最後の行は PostgreSQL のバージョンです。</translation>
-    </message>
-    <message>
-        <source>The lines &quot;The whole dump was read.&quot; and &quot;Every archive was read.&quot;</source>
-        <translation>「The whole dump was read.」と「Every archive was read.」の行</translation>
-    </message>
-    <message>
-        <source>The number of tables, and &quot;The row counts match for every table.&quot;</source>
-        <translation>テーブル数と「The row counts match for every table.」</translation>
-    </message>
-    <message>
-        <source>The old server stops. Its data stays in {dbFolder} until you delete it.</source>
-        <translation>旧サーバーは停止します。そのデータは、削除するまで {dbFolder} に残ります。</translation>
     </message>
     <message>
         <source>The switch only renames. The current database is kept as {replacedDb}, and each folder keeps its files in .rollcall-before-{stamp}.</source>
@@ -20073,22 +19948,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Rollcall did not find the database on the server&apos;s host. To let it run the database&apos;s commands, set ssh.database in the cluster file.</source>
         <translation>サーバーのホストにデータベースが見つかりませんでした。データベースのコマンドを実行させるには、クラスターファイルでssh.databaseを設定してください。</translation>
-    </message>
-    <message>
-        <source>Check that no backup has been restored since, because its files would not match the old data.</source>
-        <translation>その後バックアップが復元されていないことを確認します。復元されたファイルは古いデータと一致しないためです。</translation>
-    </message>
-    <message>
-        <source>Check that no link leads out of it, since a backup would hold only the link.</source>
-        <translation>外部を指すリンクがないことを確認します。バックアップにはリンクしか含まれないためです。</translation>
-    </message>
-    <message>
-        <source>Check that nothing is mounted inside the folders, since it could not be moved aside.</source>
-        <translation>フォルダー内に何もマウントされていないことを確認します。マウントは退避できないためです。</translation>
-    </message>
-    <message>
-        <source>Check that the database exists.</source>
-        <translation>データベースが存在することを確認します。</translation>
     </message>
     <message>
         <source>Confirm which database is meant</source>
@@ -20433,6 +20292,442 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Resume any paused runners. Then sign in, clone and push. If you created /etc/gitlab/skip-auto-backup, remove it now.</source>
         <translation>一時停止した Runner を再開し、サインイン、クローン、プッシュを試してください。/etc/gitlab/skip-auto-backupを作成した場合は、ここで削除してください。</translation>
+    </message>
+    <message>
+        <source>This backup has no uploads.</source>
+        <translation>このバックアップにアップロードファイルは含まれません。</translation>
+    </message>
+    <message>
+        <source>The backup has no uploads, so the current ones stay as they are.</source>
+        <translation>バックアップにアップロードファイルが含まれないため、現在のファイルはそのまま残ります。</translation>
+    </message>
+    <message>
+        <source>Uploads that exist, but were left out: {lost} of {named}.</source>
+        <translation>存在するのに含まれなかったアップロードファイル: {named} 件中 {lost} 件。</translation>
+    </message>
+    <message>
+        <source>The newest upload that the database names is not in this folder, so it may be the wrong one.</source>
+        <translation>データベースに記録された最新のアップロードファイルがこのフォルダーにありません。フォルダーが違う可能性があります。</translation>
+    </message>
+    <message>
+        <source>The backup lacks the newest upload that its database names. To keep the current uploads, restore only its database.dump.</source>
+        <translation>バックアップ内のデータベースに記録された最新のアップロードファイルが、バックアップにありません。現在のアップロードファイルを残すには、database.dump だけを復元してください。</translation>
+    </message>
+    <message>
+        <source>Uploads that the database names: {named}. Files: {stored}. They are on different hosts, so no names were compared.</source>
+        <translation>データベースに記録されたアップロード: {named} 件。ファイル: {stored} 件。ホストが異なるため、名前は比較していません。</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
+        <translation>警告: ファイルがあるのは、アップロード {named} 件中 {found} 件だけです。残りはバックアップの作成時点で欠けていました。</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads are in the backup.</source>
+        <translation>アップロードファイル {named} 件中 {found} 件がバックアップに含まれています。</translation>
+    </message>
+    <message>
+        <source>{found} of {named} uploads have their file.</source>
+        <translation>アップロード {named} 件中 {found} 件にファイルがあります。</translation>
+    </message>
+    <message>
+        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <translation>{uploads}ログインできる PostgreSQL のスーパーユーザーがいないため、Rollcall はこのバックアップをここでは復元できません。</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}, not {expected}.</source>
+        <translation>データベースは PostgreSQL {expected} ではなく {postgresql} で動作しています。</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {postgresql}.</source>
+        <translation>データベースは PostgreSQL {postgresql} で動作しています。</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {postgresql} has the old server&apos;s rows ({rows}), tables ({tables}), roles ({roles}), extensions and settings. Nothing was written since the count.</source>
+        <translation>PostgreSQL {postgresql} には、旧サーバーの行（{rows}）、テーブル（{tables}）、ロール（{roles}）、拡張機能、設定がそろっています。集計後の書き込みはありません。</translation>
+    </message>
+    <message>
+        <source>Mattermost is not connected to this database. Check which one its data source names.</source>
+        <translation>Mattermost はこのデータベースに接続していません。データソースがどのデータベースを指しているか確認してください。</translation>
+    </message>
+    <message>
+        <source>Files beside the configuration, such as certificates or variables, differ from those before the restore.</source>
+        <translation>設定と同じ場所にあるファイル（証明書や変数など）が、復元前と異なります。</translation>
+    </message>
+    <message>
+        <source>The database takes a write. Connections to it: {connections}.</source>
+        <translation>データベースは書き込み可能です。接続数: {connections}。</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of the step&apos;s scripts.</source>
+        <translation>このステップのスクリプトの出力全体ではありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has answered since its service was stopped.</source>
+        <translation>
+            <numerusform>{nodes}はサービスの停止後に応答しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The host of {nodes} has stopped the service.</source>
+        <translation>
+            <numerusform>{nodes}のホストはサービスを停止しました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup</source>
+        <translation>バックアップ</translation>
+    </message>
+    <message>
+        <source>Without it, the site cannot be restored to that time.</source>
+        <translation>削除すると、サイトをその時点に復元できなくなります。</translation>
+    </message>
+    <message>
+        <source>The data that a restore replaced</source>
+        <translation>復元で置き換えられたデータ</translation>
+    </message>
+    <message>
+        <source>Without it, that restore cannot be rolled back.</source>
+        <translation>削除すると、その復元をロールバックできなくなります。</translation>
+    </message>
+    <message>
+        <source>The data of a restore that was given up or rolled back</source>
+        <translation>中止またはロールバックされた復元のデータ</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that rollback is lost.</source>
+        <translation>削除すると、そのロールバックの前にユーザーが書き込んだ内容は失われます。</translation>
+    </message>
+    <message>
+        <source>The spare program of an upgrade</source>
+        <translation>アップグレード時に退避したプログラム</translation>
+    </message>
+    <message>
+        <source>Without it, the upgrade from {from} to {to} cannot be rolled back.</source>
+        <translation>削除すると、{from} から {to} へのアップグレードをロールバックできなくなります。</translation>
+    </message>
+    <message>
+        <source>The copy that an upgrade of PostgreSQL made</source>
+        <translation>PostgreSQL のアップグレードで作成されたコピー</translation>
+    </message>
+    <message>
+        <source>Without it, whatever users wrote before that upgrade was rolled back is lost.</source>
+        <translation>削除すると、そのアップグレードのロールバック前にユーザーが書き込んだ内容は失われます。</translation>
+    </message>
+    <message>
+        <source>The data from before an upgrade of PostgreSQL</source>
+        <translation>PostgreSQL のアップグレード前のデータ</translation>
+    </message>
+    <message>
+        <source>Without it, that upgrade cannot be rolled back.</source>
+        <translation>削除すると、そのアップグレードをロールバックできなくなります。</translation>
+    </message>
+    <message>
+        <source>Rollcall always keeps the newest full backup.</source>
+        <translation>Rollcall は最新の完全バックアップを常に保持します。</translation>
+    </message>
+    <message>
+        <source>A switch was left half done, and needs it.</source>
+        <translation>途中で止まっている切り替えに必要です。</translation>
+    </message>
+    <message>
+        <source>A procedure has locked {host}, or holds its server stopped. Finish or abort that first.</source>
+        <translation>手順が{host}をロックしているか、そのサーバーを停止したままにしています。先にその手順を完了または中止してください。</translation>
+    </message>
+    <message>
+        <source>Only {host} can tell whether it is the newest full backup.</source>
+        <translation>最新の完全バックアップかどうかは、{host}でしか判断できません。</translation>
+    </message>
+    <message>
+        <source>It is in use.</source>
+        <translation>使用中です。</translation>
+    </message>
+    <message>
+        <source>PostgreSQL could not be asked, so databases that a restore has kept are not listed.</source>
+        <translation>PostgreSQL に問い合わせできなかったため、復元時に残されたデータベースは一覧にありません。</translation>
+    </message>
+    <message>
+        <source>An unfinished procedure needs it. Finish or abort that first: {journal}</source>
+        <translation>未完了の手順に必要です。先にその手順を完了または中止してください: {journal}</translation>
+    </message>
+    <message>
+        <source>What is deleted cannot be brought back.</source>
+        <translation>削除したものは元に戻せません。</translation>
+    </message>
+    <message>
+        <source>{service} on {node} was made with several env files, and these steps can pass on only one. Merge them, and create the container again.</source>
+        <translation>{node}の {service} は複数の env ファイルで作成されていますが、これらのステップで渡せるのは 1 つだけです。ファイルを統合し、コンテナーを再作成してください。</translation>
+    </message>
+    <message>
+        <source>The Compose file has the mount for PostgreSQL 18 or later. Choose such a version.</source>
+        <translation>Compose ファイルのマウントは PostgreSQL 18 以降用です。該当するバージョンを選択してください。</translation>
+    </message>
+    <message>
+        <source>These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has none. Follow Mattermost&apos;s page “Upgrade PostgreSQL” instead.</source>
+        <translation>これらのステップには Debian または Ubuntu の PostgreSQL ツールが必要ですが、このホストにはありません。代わりに Mattermost のページ「Upgrade PostgreSQL」に従ってください。</translation>
+    </message>
+    <message>
+        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
+        <translation>設定ファイルのフォルダーにはほかのファイルもあり、復元するとそれらも置き換えられます。設定ファイルを専用のフォルダーに移すか、database.dump だけを復元してください。</translation>
+    </message>
+    <message>
+        <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>
+        <translation>検索インデックスは復元されません。復元後に System Console でインデックスを削除し、再作成してください。</translation>
+    </message>
+    <message>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <translation>Compose ファイルのマウントが、稼働中の PostgreSQL と合っていません。コンテナーを再作成すると、データのない状態で起動します。</translation>
+    </message>
+    <message>
+        <source>Docker on {node} is rootless. These steps use sudo, which would reach another engine.</source>
+        <translation>{node}の Docker は rootless です。これらのステップは sudo を使うため、別のエンジンに接続してしまいます。</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
+        <translation>{node}の sudo にはパスワードが必要なため、Rollcall はこれらのステップを自動実行できません。パスワードなしの実行を許可する（NOPASSWD）か、手動で実施してください。</translation>
+    </message>
+    <message>
+        <source>The backup does not name its version, so it is not known whether it fits this server.</source>
+        <translation>バックアップにバージョンの記載がないため、このサーバーに適合するかは不明です。</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <translation>バックアップは {from} のものです。このサーバーはバージョンを報告しません。より新しいバージョンの場合は、アップグレードノートを確認してください。</translation>
+    </message>
+    <message>
+        <source>The backup is of {from}, and this server runs {to}.</source>
+        <translation>バックアップは {from} のもので、このサーバーは {to} で動作しています。</translation>
+    </message>
+    <message>
+        <source>A backup of {from} cannot be restored on {to}.</source>
+        <translation>{from} のバックアップは {to} には復元できません。</translation>
+    </message>
+    <message>
+        <source>{owner} is changing {host}, and was at the step “{step}” at {time}. If that run has ended for good, release its lock there: {command}</source>
+        <translation>{owner}が{host}を変更中で、{time}の時点ではステップ「{step}」でした。その実行が完全に終了している場合は、そのホストでロックを解除してください: {command}</translation>
+    </message>
+    <message>
+        <source>The changes that are to be rolled back are still in place.</source>
+        <translation>ロールバック対象の変更がまだ残っています。</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log; if it is ready, reload the proxy, which may still use an old address.</source>
+        <translation>ホストによると、サービスは稼働中です。ログを確認し、準備ができていればプロキシを再読み込みしてください。プロキシが古いアドレスを使い続けている可能性があります。</translation>
+    </message>
+    <message>
+        <source>The host says that the service runs. Read its log, then fix the cause or roll back.</source>
+        <translation>ホストによると、サービスは稼働中です。ログを確認し、原因を解消するかロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>Either the service does not run, or the proxy does not reach it. Read its log, then fix the cause or roll back.</source>
+        <translation>サービスが稼働していないか、プロキシから到達できません。サービスのログを確認し、原因を解消するかロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>Another run has locked a host.</source>
+        <translation>別の実行がホストをロックしています。</translation>
+    </message>
+    <message>
+        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <translation>終了するまで、sudo を使う各ホストをロックし、ほかの実行を防ぎます。</translation>
+    </message>
+    <message>
+        <source>The copy on {host} has taken more than {time}.</source>
+        <translation>{host}でのコピーに{time}以上かかっています。</translation>
+    </message>
+    <message>
+        <source>Something started it again, or install.service in the cluster file names another service.</source>
+        <translation>何かがサービスを再び起動したか、クラスターファイルの install.service が別のサービスを指しています。</translation>
+    </message>
+    <message>
+        <source>{host} may still be locked ({why}). Run this there: {command}</source>
+        <translation>{host}はまだロックされている可能性があります（{why}）。そのホストで次を実行してください: {command}</translation>
+    </message>
+    <message>
+        <source>A healthy server may still be connected to another database.</source>
+        <translation>サーバーが正常でも、別のデータベースに接続している場合があります。</translation>
+    </message>
+    <message>
+        <source>Before you create the containers, see whether a project of another name has the same files. If so, set install.composeProject in the cluster file.</source>
+        <translation>コンテナーを作成する前に、別名のプロジェクトが同じファイルを使っていないか確認してください。使っている場合は、クラスターファイルで install.composeProject を設定してください。</translation>
+    </message>
+    <message>
+        <source>Check that it accepts the settings.</source>
+        <translation>新バージョンが設定を受け付けることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the folders can be swapped.</source>
+        <translation>フォルダーを入れ替えられることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the new database</source>
+        <translation>サイトが新しいデータベースを使っていることを確認</translation>
+    </message>
+    <message>
+        <source>Check that the site uses the restored data</source>
+        <translation>サイトが復元したデータを使っていることを確認</translation>
+    </message>
+    <message>
+        <source>Check that this is a single server, with room for a copy.</source>
+        <translation>単一サーバーであり、コピー用の空き容量があることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check the folders, and that there is room.</source>
+        <translation>フォルダーと空き容量を確認します。</translation>
+    </message>
+    <message>
+        <source>Compare the two servers.</source>
+        <translation>2 つのサーバーを比較します。</translation>
+    </message>
+    <message>
+        <source>Copy the data to PostgreSQL {pgTo}, compare it, and switch</source>
+        <translation>データを PostgreSQL {pgTo} にコピーし、比較して切り替える</translation>
+    </message>
+    <message>
+        <source>Count Mattermost&apos;s connections, and try a write.</source>
+        <translation>Mattermost の接続数を数え、書き込みを試します。</translation>
+    </message>
+    <message>
+        <source>Count what the old server holds.</source>
+        <translation>旧サーバーの内容を集計します。</translation>
+    </message>
+    <message>
+        <source>Delete {keptItems}</source>
+        <translation>{keptItems} を削除</translation>
+    </message>
+    <message>
+        <source>Delete {keptSize} that procedures have kept</source>
+        <translation>手順で残されたデータ {keptSize} を削除</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from starting, and make sure that it is stopped.</source>
+        <translation>Mattermost が起動しないようにし、停止していることを確認します。</translation>
+    </message>
+    <message>
+        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <translation>Mattermost がデータベースに接続できないようにし、停止していることを確認します。</translation>
+    </message>
+    <message>
+        <source>Keep this server&apos;s certificates and variables.</source>
+        <translation>このサーバーの証明書と変数を保持します。</translation>
+    </message>
+    <message>
+        <source>List the uploads that the database names.</source>
+        <translation>データベースに記録されたアップロードファイルを一覧にします。</translation>
+    </message>
+    <message>
+        <source>List what procedures have kept</source>
+        <translation>手順で残されたデータを一覧表示</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads in the archive.</source>
+        <translation>各アップロードファイルがアーカイブにあるか調べます。</translation>
+    </message>
+    <message>
+        <source>Look for each of those uploads.</source>
+        <translation>各アップロードファイルがあるか調べます。</translation>
+    </message>
+    <message>
+        <source>Move the old program aside, and the new one in.</source>
+        <translation>旧プログラムを退避し、新しいプログラムを所定の場所に移動します。</translation>
+    </message>
+    <message>
+        <source>Only the dump lets you go back to the database as it is now. This backup goes to {backup}, and has no uploads.</source>
+        <translation>データベースを現在の状態に戻せるのはダンプだけです。このバックアップは {backup} に保存され、アップロードファイルは含まれません。</translation>
+    </message>
+    <message>
+        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <translation>最初のコマンドの出力を貼り付けるか、このバージョンがバックアップ時のバージョンのデータで動作することを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that Mattermost is connected to this database.</source>
+        <translation>出力を貼り付けるか、Mattermost がこのデータベースに接続していることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that every command succeeded.</source>
+        <translation>出力を貼り付けるか、すべてのコマンドが成功したことを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that it ends with left=0 on each host.</source>
+        <translation>出力を貼り付けるか、各ホストで出力が left=0 で終わることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output. Or confirm that no upload is missing.</source>
+        <translation>出力を貼り付けるか、アップロードファイルに欠けがないことを確認してください。</translation>
+    </message>
+    <message>
+        <source>Purge the caches</source>
+        <translation>キャッシュを消去</translation>
+    </message>
+    <message>
+        <source>Redis still holds users, roles and posts from before the restore. Press Purge All Caches under System Console &gt; Environment &gt; Web Server.</source>
+        <translation>Redis には復元前のユーザー、ロール、投稿が残っています。System Console &gt; Environment &gt; Web Server で「Purge All Caches」を押してください。</translation>
+    </message>
+    <message>
+        <source>Set install.composeProject to {projects.other} in the cluster file, and check again. Starting a second project could run two databases on the same data.</source>
+        <translation>クラスターファイルで install.composeProject を {projects.other} に設定し、もう一度確認してください。2 つ目のプロジェクトを起動すると、同じデータ上で 2 つのデータベースが動作するおそれがあります。</translation>
+    </message>
+    <message>
+        <source>Start the old server in its place.</source>
+        <translation>代わりに旧サーバーを起動します。</translation>
+    </message>
+    <message>
+        <source>Switch, unless anything was written since the count.</source>
+        <translation>集計後に書き込みがなければ切り替えます。</translation>
+    </message>
+    <message>
+        <source>The copy goes to {newDbFolder}. The old data stays in {dbFolder} until you delete it.</source>
+        <translation>コピーは {newDbFolder} に作成されます。旧データは、削除するまで {dbFolder} に残ります。</translation>
+    </message>
+    <message>
+        <source>The last line is left=0.</source>
+        <translation>最後の行は left=0 です。</translation>
+    </message>
+    <message>
+        <source>The line &quot;The whole dump was read.&quot;, and the counts of the uploads.</source>
+        <translation>「The whole dump was read.」の行と、アップロードファイルの件数が表示されます。</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Each host first checks again that none of it is needed.</source>
+        <translation>この操作は元に戻せません。各ホストは削除の前に、どれも不要であることを再確認します。</translation>
+    </message>
+    <message>
+        <source>This changes nothing.</source>
+        <translation>何も変更しません。</translation>
+    </message>
+    <message>
+        <source>its containers belong to another Compose project</source>
+        <translation>コンテナーが別の Compose プロジェクトに属しています</translation>
+    </message>
+    <message>
+        <source>pg_restore names the database and its posts. Then comes the line &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore がデータベース名と投稿のテーブルを表示します。続いて「The whole dump was read.」の行が表示されます。</translation>
+    </message>
+    <message>
+        <source>the Compose project {projects.other} on {node} has the same files</source>
+        <translation>{node}の Compose プロジェクト {projects.other} が同じファイルを使っています</translation>
+    </message>
+    <message>
+        <source>the containers of {nodes} belonged to another Compose project</source>
+        <translation>{nodes}のコンテナーが別の Compose プロジェクトに属していました</translation>
+    </message>
+    <message>
+        <source>It did not note that both servers&apos; data must stay.</source>
+        <translation>以前のバージョンは、両サーバーのデータを残す必要があることを記録していません。</translation>
+    </message>
+    <message>
+        <source>It kept the download and the old program in other places than the next steps expect.</source>
+        <translation>以前のバージョンは、ダウンロードしたファイルと旧プログラムを、以降のステップの想定とは別の場所に保存しています。</translation>
+    </message>
+    <message>
+        <source>Move them into place.</source>
+        <translation>それらを所定の場所に移動します。</translation>
+    </message>
+    <message>
+        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <translation>以前のバージョンの Rollcall が{nodes}に残したものを整理</translation>
+    </message>
+    <message>
+        <source>Undo the copying that was cut off.</source>
+        <translation>中断されたコピーを取り消します。</translation>
     </message>
 </context>
 <context>
@@ -23119,6 +23414,34 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Enter the full version to upgrade to (x.y.z).</source>
         <translation>アップグレード先のバージョンを、3つの数字をすべて含めて入力してください。</translation>
     </message>
+    <message>
+        <source>This output is incomplete: it was cut short, or its lines were wrapped. Paste it again.</source>
+        <translation>この出力は不完全です。途中で切れているか、行が折り返されています。もう一度貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>This is not the whole output of that host&apos;s script.</source>
+        <translation>そのホストのスクリプトの出力全体ではありません。</translation>
+    </message>
+    <message>
+        <source>The list now has this host.</source>
+        <translation>このホストを一覧に反映しました。</translation>
+    </message>
+    <message>
+        <source>Measuring what procedures have kept…</source>
+        <translation>手順で残されたデータのサイズを計測中…</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read what is kept on the hosts.</source>
+        <translation>Rollcall はホストに残されたデータをまだ読み取っていません。</translation>
+    </message>
+    <message>
+        <source>Tick what is to be deleted.</source>
+        <translation>削除する項目にチェックを入れてください。</translation>
+    </message>
+    <message>
+        <source>There is nothing to delete.</source>
+        <translation>削除するものはありません。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideForm</name>
@@ -23595,6 +23918,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Warnings</source>
         <translation>警告</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>これらのコマンドをこの順に実行しますか? 失敗した時点で残りは実行されません。ssh や sudo にパスワードが必要な場合は、代わりに端末が開きます。</translation>
     </message>
 </context>
 <context>
@@ -25868,6 +26195,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Until you upgrade the recorder, it does not read the database in its container.</source>
         <translation>レコーダーをアップグレードするまで、コンテナー内のデータベースは読み取られません。</translation>
+    </message>
+    <message>
+        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
+        <translation>レコーダーをアップグレードするまで、ホストへのログインは行われません。</translation>
     </message>
 </context>
 <context>
