@@ -17,7 +17,8 @@ kept_servers() {
     folder=$(realpath -m "$folder") need=used
     inner=$(dirname "$(ls -d "$folder/PG_VERSION" "$folder"/*/docker/PG_VERSION 2>/dev/null)")
     [ "$inner" != . ] || { [ ! -e "$folder" ] && [ -d "$folder$doomed" ]; } || continue
-    if [ ! -e "$inner/postmaster.pid" ] && is_replaced "$stamp" "$folder" && compose config -q; then
+    if [ ! -e "$inner/postmaster.pid" ] && is_replaced "$stamp" "$folder" &&
+      compose config -q; then
       need=free
     fi
     name=$(printf %s "${folder##*/}" | tr -c 'A-Za-z0-9._-' -)
