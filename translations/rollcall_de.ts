@@ -20563,7 +20563,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Für {found} von {named} Uploads ist die Datei vorhanden.</translation>
     </message>
     <message>
-        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <source>{uploads} Rollcall would not be able to restore it here, because no superuser of PostgreSQL may log in.</source>
         <translation>{uploads} Rollcall könnte die Sicherung hier nicht wiederherstellen, weil sich kein Superuser von PostgreSQL anmelden darf.</translation>
     </message>
     <message>
@@ -20587,7 +20587,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Dateien neben der Konfiguration, etwa Zertifikate oder Variablen, weichen vom Stand vor der Wiederherstellung ab.</translation>
     </message>
     <message>
-        <source>The database takes a write. Connections to it: {connections}.</source>
+        <source>The database accepts writes. Connections to it: {connections}.</source>
         <translation>Die Datenbank nimmt Schreibzugriffe an. Verbindungen zu ihr: {connections}.</translation>
     </message>
     <message>
@@ -20625,7 +20625,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ohne sie lässt sich diese Wiederherstellung nicht zurückrollen.</translation>
     </message>
     <message>
-        <source>The data of a restore that was given up or rolled back</source>
+        <source>The data of a restore that was aborted or rolled back</source>
         <translation>Die Daten einer abgebrochenen oder zurückgerollten Wiederherstellung</translation>
     </message>
     <message>
@@ -20633,7 +20633,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ohne sie geht verloren, was Benutzer vor diesem Rollback geschrieben haben.</translation>
     </message>
     <message>
-        <source>The spare program of an upgrade</source>
+        <source>The program set aside by an upgrade</source>
         <translation>Das bei einem Upgrade aufbewahrte Programm</translation>
     </message>
     <message>
@@ -20709,7 +20709,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Der Suchindex wird nicht wiederhergestellt. Leeren Sie ihn danach in der System Console und indizieren Sie neu.</translation>
     </message>
     <message>
-        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is recreated, it starts without your data.</source>
         <translation>Der Mount in der Compose-Datei passt nicht zum laufenden PostgreSQL. Wird dessen Container neu erstellt, startet er ohne Ihre Daten.</translation>
     </message>
     <message>
@@ -20725,11 +20725,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Die Sicherung nennt ihre Version nicht, daher ist unklar, ob sie zu diesem Server passt.</translation>
     </message>
     <message>
-        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <source>The backup is from version {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
         <translation>Die Sicherung stammt von Version {from}. Dieser Server meldet seine Version nicht; falls sie neuer ist, lesen Sie die Upgrade-Hinweise.</translation>
     </message>
     <message>
-        <source>The backup is of {from}, and this server runs {to}.</source>
+        <source>The backup is from version {from}, and this server runs {to}.</source>
         <translation>Die Sicherung stammt von Version {from}, auf diesem Server läuft {to}.</translation>
     </message>
     <message>
@@ -20761,7 +20761,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ein anderer Durchlauf hat einen Host gesperrt.</translation>
     </message>
     <message>
-        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <source>Each host where it uses sudo stays locked to other runs until this one ends.</source>
         <translation>Bis zum Ende sperrt Rollcall jeden Host, auf dem es sudo nutzt, für andere Durchläufe.</translation>
     </message>
     <message>
@@ -20785,7 +20785,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Prüfen Sie vor dem Erstellen der Container, ob ein Projekt mit anderem Namen dieselben Dateien nutzt. Wenn ja, setzen Sie install.composeProject in der Clusterdatei.</translation>
     </message>
     <message>
-        <source>Check that it accepts the settings.</source>
+        <source>Check that the new version accepts the settings.</source>
         <translation>Prüfen, ob die neue Version die Einstellungen akzeptiert.</translation>
     </message>
     <message>
@@ -20837,7 +20837,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Den Start von Mattermost verhindern und sicherstellen, dass es gestoppt ist.</translation>
     </message>
     <message>
-        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <source>Block logins to the database, and make sure that Mattermost is stopped.</source>
         <translation>Mattermost aus der Datenbank aussperren und sicherstellen, dass es gestoppt ist.</translation>
     </message>
     <message>
@@ -20869,7 +20869,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Nur mit dem Dump kommen Sie zum jetzigen Stand der Datenbank zurück. Diese Sicherung wird in {backup} abgelegt und enthält keine Uploads.</translation>
     </message>
     <message>
-        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <source>Paste the output of the first command. Or confirm that this version can run on data from the backup.</source>
         <translation>Fügen Sie die Ausgabe des ersten Befehls ein. Oder bestätigen Sie, dass diese Version mit Daten aus der Version der Sicherung laufen kann.</translation>
     </message>
     <message>
@@ -20957,11 +20957,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Beides an seinen Platz verschieben.</translation>
     </message>
     <message>
-        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <source>Tidy up what an earlier version of Rollcall left on {nodes}</source>
         <translation>In Ordnung bringen, was eine frühere Rollcall-Version auf {nodes} hinterlassen hat</translation>
     </message>
     <message>
-        <source>Undo the copying that was cut off.</source>
+        <source>Undo the interrupted copy.</source>
         <translation>Den unterbrochenen Kopiervorgang rückgängig machen.</translation>
     </message>
 </context>
@@ -23668,7 +23668,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Das ist nicht die vollständige Ausgabe des Skripts für diesen Host.</translation>
     </message>
     <message>
-        <source>The list now has this host.</source>
+        <source>Added this host to the list.</source>
         <translation>Die Liste enthält jetzt diesen Host.</translation>
     </message>
     <message>

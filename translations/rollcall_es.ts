@@ -20563,7 +20563,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Hay archivo para {found} de {named} subidas.</translation>
     </message>
     <message>
-        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <source>{uploads} Rollcall would not be able to restore it here, because no superuser of PostgreSQL may log in.</source>
         <translation>{uploads} Rollcall no podría restaurar la copia aquí, porque ningún superusuario de PostgreSQL puede iniciar sesión.</translation>
     </message>
     <message>
@@ -20587,7 +20587,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Hay archivos junto a la configuración, como certificados o variables, que difieren de los anteriores a la restauración.</translation>
     </message>
     <message>
-        <source>The database takes a write. Connections to it: {connections}.</source>
+        <source>The database accepts writes. Connections to it: {connections}.</source>
         <translation>La base de datos acepta escrituras. Conexiones: {connections}.</translation>
     </message>
     <message>
@@ -20625,7 +20625,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Sin ellos, esa restauración no se puede revertir.</translation>
     </message>
     <message>
-        <source>The data of a restore that was given up or rolled back</source>
+        <source>The data of a restore that was aborted or rolled back</source>
         <translation>Los datos de una restauración abortada o revertida</translation>
     </message>
     <message>
@@ -20633,7 +20633,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Sin ellos, se pierde lo que los usuarios escribieron antes de esa reversión.</translation>
     </message>
     <message>
-        <source>The spare program of an upgrade</source>
+        <source>The program set aside by an upgrade</source>
         <translation>El programa apartado en una actualización</translation>
     </message>
     <message>
@@ -20709,7 +20709,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>El índice de búsqueda no se restaura. Después, púrguelo y vuelva a indexar en la System Console.</translation>
     </message>
     <message>
-        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is recreated, it starts without your data.</source>
         <translation>El montaje del archivo de Compose no corresponde al PostgreSQL en ejecución. Si se vuelve a crear su contenedor, arrancará sin los datos.</translation>
     </message>
     <message>
@@ -20725,11 +20725,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>La copia de seguridad no indica su versión, así que no se sabe si es compatible con este servidor.</translation>
     </message>
     <message>
-        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <source>The backup is from version {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
         <translation>La copia de seguridad es de la versión {from}. Este servidor no informa de su versión; si es posterior, lea las notas de actualización.</translation>
     </message>
     <message>
-        <source>The backup is of {from}, and this server runs {to}.</source>
+        <source>The backup is from version {from}, and this server runs {to}.</source>
         <translation>La copia de seguridad es de la versión {from} y este servidor ejecuta la {to}.</translation>
     </message>
     <message>
@@ -20761,7 +20761,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Otra ejecución ha bloqueado un host.</translation>
     </message>
     <message>
-        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <source>Each host where it uses sudo stays locked to other runs until this one ends.</source>
         <translation>Hasta el final, Rollcall bloquea para otras ejecuciones cada host en el que usa sudo.</translation>
     </message>
     <message>
@@ -20785,7 +20785,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Antes de crear los contenedores, compruebe si un proyecto con otro nombre usa los mismos archivos. Si es así, defina install.composeProject en el archivo del clúster.</translation>
     </message>
     <message>
-        <source>Check that it accepts the settings.</source>
+        <source>Check that the new version accepts the settings.</source>
         <translation>Comprobar que la versión nueva acepta los ajustes.</translation>
     </message>
     <message>
@@ -20837,7 +20837,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Impedir que Mattermost arranque y asegurarse de que está detenido.</translation>
     </message>
     <message>
-        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <source>Block logins to the database, and make sure that Mattermost is stopped.</source>
         <translation>Impedir que Mattermost acceda a la base de datos y asegurarse de que está detenido.</translation>
     </message>
     <message>
@@ -20869,7 +20869,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Solo el volcado permite volver al estado actual de la base de datos. Esta copia de seguridad se guarda en {backup} y no incluye los archivos subidos.</translation>
     </message>
     <message>
-        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <source>Paste the output of the first command. Or confirm that this version can run on data from the backup.</source>
         <translation>Pegue la salida del primer comando. O confirme que esta versión puede funcionar con los datos de la versión de la copia de seguridad.</translation>
     </message>
     <message>
@@ -20957,11 +20957,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Moverlos a su sitio.</translation>
     </message>
     <message>
-        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <source>Tidy up what an earlier version of Rollcall left on {nodes}</source>
         <translation>Ordenar lo que una versión anterior de Rollcall dejó en {nodes}</translation>
     </message>
     <message>
-        <source>Undo the copying that was cut off.</source>
+        <source>Undo the interrupted copy.</source>
         <translation>Deshacer la copia interrumpida.</translation>
     </message>
 </context>
@@ -23668,7 +23668,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Esta no es la salida completa del script de ese host.</translation>
     </message>
     <message>
-        <source>The list now has this host.</source>
+        <source>Added this host to the list.</source>
         <translation>La lista ya incluye este host.</translation>
     </message>
     <message>

@@ -20563,7 +20563,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Fichiers envoyés présents : {found} sur {named}.</translation>
     </message>
     <message>
-        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <source>{uploads} Rollcall would not be able to restore it here, because no superuser of PostgreSQL may log in.</source>
         <translation>{uploads} Rollcall ne pourrait pas restaurer la sauvegarde ici, car aucun superutilisateur de PostgreSQL n’est autorisé à se connecter.</translation>
     </message>
     <message>
@@ -20587,7 +20587,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Des fichiers situés à côté de la configuration, comme des certificats ou des variables, diffèrent de ceux d’avant la restauration.</translation>
     </message>
     <message>
-        <source>The database takes a write. Connections to it: {connections}.</source>
+        <source>The database accepts writes. Connections to it: {connections}.</source>
         <translation>La base accepte les écritures. Connexions à la base : {connections}.</translation>
     </message>
     <message>
@@ -20625,7 +20625,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Sans elles, cette restauration ne peut pas être annulée.</translation>
     </message>
     <message>
-        <source>The data of a restore that was given up or rolled back</source>
+        <source>The data of a restore that was aborted or rolled back</source>
         <translation>Les données d’une restauration abandonnée ou annulée</translation>
     </message>
     <message>
@@ -20633,7 +20633,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Sans elles, ce que les utilisateurs ont écrit avant ce retour arrière est perdu.</translation>
     </message>
     <message>
-        <source>The spare program of an upgrade</source>
+        <source>The program set aside by an upgrade</source>
         <translation>Le programme mis de côté lors d’une mise à niveau</translation>
     </message>
     <message>
@@ -20709,7 +20709,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>L’index de recherche n’est pas restauré. Purgez-le ensuite et relancez l’indexation dans la System Console.</translation>
     </message>
     <message>
-        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is recreated, it starts without your data.</source>
         <translation>Le montage du fichier Compose ne correspond pas au PostgreSQL en cours d’exécution. Si son conteneur est recréé, il démarrera sans vos données.</translation>
     </message>
     <message>
@@ -20725,11 +20725,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>La sauvegarde n’indique pas sa version ; on ne sait donc pas si elle convient à ce serveur.</translation>
     </message>
     <message>
-        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <source>The backup is from version {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
         <translation>La sauvegarde provient de la version {from}. Ce serveur n’indique pas sa version ; si elle est plus récente, lisez les notes de mise à niveau.</translation>
     </message>
     <message>
-        <source>The backup is of {from}, and this server runs {to}.</source>
+        <source>The backup is from version {from}, and this server runs {to}.</source>
         <translation>La sauvegarde provient de la version {from}, et ce serveur exécute la version {to}.</translation>
     </message>
     <message>
@@ -20761,7 +20761,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Une autre exécution a verrouillé un hôte.</translation>
     </message>
     <message>
-        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <source>Each host where it uses sudo stays locked to other runs until this one ends.</source>
         <translation>Jusqu’à la fin, Rollcall verrouille chaque hôte où il utilise sudo pour en exclure les autres exécutions.</translation>
     </message>
     <message>
@@ -20785,7 +20785,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Avant de créer les conteneurs, vérifiez si un projet d’un autre nom utilise les mêmes fichiers. Si oui, définissez install.composeProject dans le fichier de cluster.</translation>
     </message>
     <message>
-        <source>Check that it accepts the settings.</source>
+        <source>Check that the new version accepts the settings.</source>
         <translation>Vérifier que la nouvelle version accepte les paramètres.</translation>
     </message>
     <message>
@@ -20837,7 +20837,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Empêcher Mattermost de démarrer et s’assurer qu’il est arrêté.</translation>
     </message>
     <message>
-        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <source>Block logins to the database, and make sure that Mattermost is stopped.</source>
         <translation>Empêcher Mattermost d’accéder à la base et s’assurer qu’il est arrêté.</translation>
     </message>
     <message>
@@ -20869,7 +20869,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Seul le dump permet de retrouver la base dans son état actuel. Cette sauvegarde est placée dans {backup} et ne contient pas les fichiers envoyés.</translation>
     </message>
     <message>
-        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <source>Paste the output of the first command. Or confirm that this version can run on data from the backup.</source>
         <translation>Collez la sortie de la première commande. Ou confirmez que cette version peut fonctionner avec les données de la version sauvegardée.</translation>
     </message>
     <message>
@@ -20957,11 +20957,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Les déplacer au bon endroit.</translation>
     </message>
     <message>
-        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <source>Tidy up what an earlier version of Rollcall left on {nodes}</source>
         <translation>Remettre en ordre ce qu’une version antérieure de Rollcall a laissé sur {nodes}</translation>
     </message>
     <message>
-        <source>Undo the copying that was cut off.</source>
+        <source>Undo the interrupted copy.</source>
         <translation>Annuler la copie interrompue.</translation>
     </message>
 </context>
@@ -23668,7 +23668,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Ce n’est pas la sortie complète du script de cet hôte.</translation>
     </message>
     <message>
-        <source>The list now has this host.</source>
+        <source>Added this host to the list.</source>
         <translation>La liste inclut désormais cet hôte.</translation>
     </message>
     <message>

@@ -20330,7 +20330,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>アップロード {named} 件中 {found} 件にファイルがあります。</translation>
     </message>
     <message>
-        <source>{uploads} Rollcall could not restore it here, because no superuser of PostgreSQL may log in.</source>
+        <source>{uploads} Rollcall would not be able to restore it here, because no superuser of PostgreSQL may log in.</source>
         <translation>{uploads}ログインできる PostgreSQL のスーパーユーザーがいないため、Rollcall はこのバックアップをここでは復元できません。</translation>
     </message>
     <message>
@@ -20354,7 +20354,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>設定と同じ場所にあるファイル（証明書や変数など）が、復元前と異なります。</translation>
     </message>
     <message>
-        <source>The database takes a write. Connections to it: {connections}.</source>
+        <source>The database accepts writes. Connections to it: {connections}.</source>
         <translation>データベースは書き込み可能です。接続数: {connections}。</translation>
     </message>
     <message>
@@ -20390,7 +20390,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>削除すると、その復元をロールバックできなくなります。</translation>
     </message>
     <message>
-        <source>The data of a restore that was given up or rolled back</source>
+        <source>The data of a restore that was aborted or rolled back</source>
         <translation>中止またはロールバックされた復元のデータ</translation>
     </message>
     <message>
@@ -20398,7 +20398,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>削除すると、そのロールバックの前にユーザーが書き込んだ内容は失われます。</translation>
     </message>
     <message>
-        <source>The spare program of an upgrade</source>
+        <source>The program set aside by an upgrade</source>
         <translation>アップグレード時に退避したプログラム</translation>
     </message>
     <message>
@@ -20474,7 +20474,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>検索インデックスは復元されません。復元後に System Console でインデックスを削除し、再作成してください。</translation>
     </message>
     <message>
-        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is made anew, it starts without your data.</source>
+        <source>The mount in the Compose file does not fit the running PostgreSQL. If its container is recreated, it starts without your data.</source>
         <translation>Compose ファイルのマウントが、稼働中の PostgreSQL と合っていません。コンテナーを再作成すると、データのない状態で起動します。</translation>
     </message>
     <message>
@@ -20490,11 +20490,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>バックアップにバージョンの記載がないため、このサーバーに適合するかは不明です。</translation>
     </message>
     <message>
-        <source>The backup is of {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
+        <source>The backup is from version {from}. This server does not report its version; if that is a later one, read the upgrade notes.</source>
         <translation>バックアップは {from} のものです。このサーバーはバージョンを報告しません。より新しいバージョンの場合は、アップグレードノートを確認してください。</translation>
     </message>
     <message>
-        <source>The backup is of {from}, and this server runs {to}.</source>
+        <source>The backup is from version {from}, and this server runs {to}.</source>
         <translation>バックアップは {from} のもので、このサーバーは {to} で動作しています。</translation>
     </message>
     <message>
@@ -20526,7 +20526,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>別の実行がホストをロックしています。</translation>
     </message>
     <message>
-        <source>Until the end, it locks each host where it uses sudo against other runs.</source>
+        <source>Each host where it uses sudo stays locked to other runs until this one ends.</source>
         <translation>終了するまで、sudo を使う各ホストをロックし、ほかの実行を防ぎます。</translation>
     </message>
     <message>
@@ -20550,7 +20550,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>コンテナーを作成する前に、別名のプロジェクトが同じファイルを使っていないか確認してください。使っている場合は、クラスターファイルで install.composeProject を設定してください。</translation>
     </message>
     <message>
-        <source>Check that it accepts the settings.</source>
+        <source>Check that the new version accepts the settings.</source>
         <translation>新バージョンが設定を受け付けることを確認します。</translation>
     </message>
     <message>
@@ -20602,7 +20602,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Mattermost が起動しないようにし、停止していることを確認します。</translation>
     </message>
     <message>
-        <source>Keep Mattermost from the database, and make sure that it is stopped.</source>
+        <source>Block logins to the database, and make sure that Mattermost is stopped.</source>
         <translation>Mattermost がデータベースに接続できないようにし、停止していることを確認します。</translation>
     </message>
     <message>
@@ -20634,7 +20634,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>データベースを現在の状態に戻せるのはダンプだけです。このバックアップは {backup} に保存され、アップロードファイルは含まれません。</translation>
     </message>
     <message>
-        <source>Paste the output of the first command. Or confirm that this version can run on that of the backup.</source>
+        <source>Paste the output of the first command. Or confirm that this version can run on data from the backup.</source>
         <translation>最初のコマンドの出力を貼り付けるか、このバージョンがバックアップ時のバージョンのデータで動作することを確認してください。</translation>
     </message>
     <message>
@@ -20722,11 +20722,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>それらを所定の場所に移動します。</translation>
     </message>
     <message>
-        <source>Put in order what an earlier Rollcall left on {nodes}</source>
+        <source>Tidy up what an earlier version of Rollcall left on {nodes}</source>
         <translation>以前のバージョンの Rollcall が{nodes}に残したものを整理</translation>
     </message>
     <message>
-        <source>Undo the copying that was cut off.</source>
+        <source>Undo the interrupted copy.</source>
         <translation>中断されたコピーを取り消します。</translation>
     </message>
 </context>
@@ -23423,7 +23423,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>そのホストのスクリプトの出力全体ではありません。</translation>
     </message>
     <message>
-        <source>The list now has this host.</source>
+        <source>Added this host to the list.</source>
         <translation>このホストを一覧に反映しました。</translation>
     </message>
     <message>

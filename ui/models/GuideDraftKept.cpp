@@ -66,7 +66,7 @@ QString GuideDraft::addKept(const QString &host, const QString &text)
         return tr("This is not the whole output of that host's script.");
     m_request.kept = list;
     revise();
-    return tr("The list now has this host.");
+    return tr("Added this host to the list.");
 }
 
 void GuideDraft::choose(const QString &name, bool isChosen)

@@ -68,9 +68,10 @@ public:
     {
         ProofResult result = uploads(ProofKind::SavedUploads, hasUploads);
         if (result.isGood && m_figures.value(u"superuser") == u"off"_s)
-            result.evidence = guideText(QT_TRANSLATE_NOOP("Wording", "{uploads} Rollcall could not restore it here, "
-                                                                     "because no superuser of PostgreSQL may log in."),
-                                        {{u"uploads"_s, result.evidence.toJson()}});
+            result.evidence =
+                guideText(QT_TRANSLATE_NOOP("Wording", "{uploads} Rollcall would not be able to restore it here, "
+                                                       "because no superuser of PostgreSQL may log in."),
+                          {{u"uploads"_s, result.evidence.toJson()}});
         return result;
     }
 
@@ -100,7 +101,7 @@ public:
             return says(false, QT_TRANSLATE_NOOP("Wording", "Files beside the configuration, such as certificates or "
                                                             "variables, differ from those before the restore."));
         return says(true,
-                    QT_TRANSLATE_NOOP("Wording", "The database takes a write. Connections to it: {connections}."));
+                    QT_TRANSLATE_NOOP("Wording", "The database accepts writes. Connections to it: {connections}."));
     }
 
 private:

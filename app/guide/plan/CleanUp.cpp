@@ -32,10 +32,10 @@ std::pair<const char *, const char *> keptWordsOf(const KeptItem &item)
         return {QT_TRANSLATE_NOOP("Wording", "The data that a restore replaced"),
                 QT_TRANSLATE_NOOP("Wording", "Without it, that restore cannot be rolled back.")};
     if (kind == "restored"_L1)
-        return {QT_TRANSLATE_NOOP("Wording", "The data of a restore that was given up or rolled back"),
+        return {QT_TRANSLATE_NOOP("Wording", "The data of a restore that was aborted or rolled back"),
                 QT_TRANSLATE_NOOP("Wording", "Without it, whatever users wrote before that rollback is lost.")};
     if (kind == "program"_L1)
-        return {QT_TRANSLATE_NOOP("Wording", "The spare program of an upgrade"),
+        return {QT_TRANSLATE_NOOP("Wording", "The program set aside by an upgrade"),
                 QT_TRANSLATE_NOOP("Wording", "Without it, the upgrade from {from} to {to} cannot be rolled back.")};
     if (item.name.endsWith(stampOf(item)))
         return {QT_TRANSLATE_NOOP("Wording", "The copy that an upgrade of PostgreSQL made"),

@@ -104,7 +104,7 @@ const char *sentenceOfExtent(const QString &word)
                                                   "afterwards, in the System Console.")},
         {u"other-mount"_s,
          QT_TRANSLATE_NOOP("Wording", "The mount in the Compose file does not fit the running PostgreSQL. If its "
-                                      "container is made anew, it starts without your data.")},
+                                      "container is recreated, it starts without your data.")},
         {u"no-login"_s,
          QT_TRANSLATE_NOOP("Wording", "Rollcall did not find the database on the server's host. To let it run the "
                                       "database's commands, set ssh.database in the cluster file.")},

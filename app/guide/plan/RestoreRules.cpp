@@ -44,13 +44,13 @@ ProofResult judgeRestore(const UpgradeData &data, const std::optional<Version> &
     QJsonObject versions{{u"from"_s, saved->toString()}};
     if (!running)
         return notice(
-            guideText(QT_TRANSLATE_NOOP("Wording", "The backup is of {from}. This server does not report its "
+            guideText(QT_TRANSLATE_NOOP("Wording", "The backup is from version {from}. This server does not report its "
                                                    "version; if that is a later one, read the upgrade notes."),
                       versions));
     versions.insert(u"to"_s, running->toString());
     facts.insert(u"SqlSettings.DriverName"_s, u"postgres"_s); // there are no other backups
-    GuideText told =
-        guideText(QT_TRANSLATE_NOOP("Wording", "The backup is of {from}, and this server runs {to}."), versions);
+    GuideText told = guideText(
+        QT_TRANSLATE_NOOP("Wording", "The backup is from version {from}, and this server runs {to}."), versions);
     bool isNotice = false;
     for (const Obstacle &each :
          *saved < *running ? obstaclesOf(data, {*saved, *running}, facts) : std::vector<Obstacle>()) {

@@ -111,7 +111,7 @@ RunListing RunListing::of(const RunScope &scope, const Wording::Language &langua
     if (std::ranges::any_of(scope.checks, [](const auto &check) { return hostLock::isNeededBy(check.remote.shell); }))
         listing.lead +=
             u' ' + lister.say(QT_TRANSLATE_NOOP(
-                       "Wording", "Until the end, it locks each host where it uses sudo against other runs."));
+                       "Wording", "Each host where it uses sudo stays locked to other runs until this one ends."));
     if (!scope.onHold.empty())
         listing.lead +=
             u' ' +

@@ -130,8 +130,13 @@ class Scenes:
         self.assert_unnoticed(guide, NEW)
 
         steps = json.loads(self.journal.read_text().partition('\n')[0])['plan']['steps']
-        check = next(each['run'] for step in steps for each in step.get('commands', []) if 'pg_restore' in each['run'])
-        cut = self.site.hosts['database'].run(f'cd /home/deploy; truncate -s -20 *.dump; ({check}) 2>&1 || true')
+        begin, dump = (each['run'] for each in next(step for step in steps if step['id'] == 'backup')['commands']
+                       if each['host'] == 'database' and 'SHA256SUMS' not in each['run'])
+        cut = self.site.hosts['database'].run(f"""cd /var/backups/mattermost/*/; sha256sum -c --quiet SHA256SUMS
+            rm -r "$PWD"; cd /usr/local/bin
+            printf '#!/bin/sh\\n/usr/bin/pg_dump "$@" | head -c -20' >pg_dump; chmod a+rx pg_dump
+            sudo() {{ "$@"; }}
+            ({begin}\n{dump}\n) 2>&1 || ls /var/backups/mattermost""")
         self.assertRegex(cut, '^pg_restore: error: .*end of file$')
 
     def test_the_proxy_is_inspected_with_sudo(self):

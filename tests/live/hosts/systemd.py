@@ -186,6 +186,17 @@ class Scenes:
         for damaged in paste[:paste.index('/uploads')], paste.replace('/uploads', '\n/uploads'):
             self.assertRegex(self.plan_backup('--host-output', '-', paste=damaged), r'^[^\n]* is incomplete[^\n]*\n?$')
 
+    def test_a_held_stop_survives_a_reboot_and_names_its_release(self):
+        plan = json.loads(self.desktop.output(self.desktop.program, 'guide', self.site.file, 'restore', '/b', '--json'))
+        self.follow(*next(step for step in plan['steps'] if step['id'].endswith('switch-to-backup'))['commands'][:2])
+        self.host.power_off()
+        self.host.boot()
+        self.reach('running', 'ssh')
+        self.host.run('cp /srv/unit /lib/systemd/system/mattermost.service; systemctl daemon-reload')
+        refusal = self.host.run('! systemctl start mattermost; systemctl status mattermost || true')
+        self.assertIn('first run: sudo sh /var/lib/rollcall/release', refusal)
+        self.assert_mended_by('sudo sh /var/lib/rollcall/release', 'sudo systemctl start mattermost')
+
     def test_a_stop_and_a_start_that_hang(self):
         self.host.run('touch /run/fault-start; systemctl restart --no-block mattermost')
         wait_for(lambda: 'Pinging' in self.host.run('journalctl -u mattermost -n 1'), 'the last step')
