@@ -14,11 +14,15 @@ echo "$*" >>/run/docker-calls
 case $* in
   logs*4f2a) echo "$(date -u +%FT%TZ) from the container"; exit ;;
   ps*id=4f2a*oneoff=False) echo 4f2a; exit ;;
+  exec*nginx*) exit 1 ;;
+  exec*rolcanlogin*) echo mmuser; exit ;;
+  exec*pg_restore*) exec cat /srv/listing ;;
+  exec*) echo 1; exit ;;
   logs*) exit 1 ;;
   ps*Site.container*) echo "Site.container=chat-1|mattermost/server:x|running|mattermost|FOLDER/compose.yml"; exit ;;
   ps*|inspect*) exit ;;
 esac
-file=$3; shift 3
+file=${COMPOSE_FILE:-$3}; shift 3
 tag=$(/srv/compose -f "$file" config --images mattermost | sed -n 's/^mattermost.*://p')
 case $* in
   config*) exec /srv/compose -f "$file" "$@" ;;
@@ -26,7 +30,6 @@ case $* in
   stop*) echo "stop NODE" >/srv/demo ;;
   up*) printf 'upgrade NODE %s\\nstart NODE\\n' "$tag" >/srv/demo ;;
   *--version) echo 'postgres (PostgreSQL) 15.8' ;;
-  *pg_restore*) cat /srv/listing ;;
 esac
 """
 
@@ -46,7 +49,8 @@ class Scenes:
             (site.shared / 'docker').write_text(DOCKER.replace('NODE', name).replace('FOLDER', FOLDER))
             site.hosts[name].run(f"""install /srv/docker /usr/local/bin
                 install -m 666 /dev/null /run/docker-calls
-                mkdir '{FOLDER}'; cd '{FOLDER}'; echo MATTERMOST_IMAGE_TAG={OLD} >.env
+                mkdir '{FOLDER}'; cd '{FOLDER}'; echo 'export MATTERMOST_IMAGE_TAG = {OLD}' >.env
+                mkdir -p volumes/app/mattermost/config; echo {{}} >volumes/app/mattermost/config/config.json
                 echo 'services: {{mattermost: {{image: "mattermost/server:$MATTERMOST_IMAGE_TAG"}}}}' >compose.yml""")
         site.configure(install={'composeFiles': [f'{FOLDER}/compose.yml']}, database={})
 

@@ -187,8 +187,12 @@ class Scenes:
             self.assertRegex(self.plan_backup('--host-output', '-', paste=damaged), r'^[^\n]* is incomplete[^\n]*\n?$')
 
     def test_a_held_stop_survives_a_reboot_and_names_its_release(self):
+        self.host.run('systemctl stop mattermost')
         plan = json.loads(self.desktop.output(self.desktop.program, 'guide', self.site.file, 'restore', '/b', '--json'))
+        self.assertTrue(plan['steps'], plan['reasons'])
+        self.host.run('systemctl start mattermost')  # as a colleague might, after the stop
         self.follow(*next(step for step in plan['steps'] if step['id'].endswith('switch-to-backup'))['commands'][:2])
+        self.reach('dead')
         self.host.power_off()
         self.host.boot()
         self.reach('running', 'ssh')
