@@ -20701,8 +20701,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Diese Schritte brauchen die PostgreSQL-Werkzeuge von Debian oder Ubuntu, die auf diesem Host fehlen. Folgen Sie stattdessen der Mattermost-Seite „Upgrade PostgreSQL“.</translation>
     </message>
     <message>
-        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
-        <translation>Im Ordner der Konfigurationsdatei liegt noch anderes, das eine Wiederherstellung ersetzen würde. Legen Sie die Datei in einen eigenen Ordner, oder stellen Sie nur database.dump wieder her.</translation>
+        <source>A restore replaces whole folders, so the configuration, the uploads and the plugins each need a separate one. Move them, or restore only database.dump.</source>
+        <translation>Eine Wiederherstellung ersetzt ganze Ordner, daher brauchen Konfiguration, Uploads und Plugins je einen eigenen. Verschieben Sie sie, oder stellen Sie nur database.dump wieder her.</translation>
     </message>
     <message>
         <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>

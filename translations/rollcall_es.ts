@@ -20701,8 +20701,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Estos pasos necesitan las herramientas de PostgreSQL de Debian o Ubuntu, y este host no las tiene. Siga en su lugar la página «Upgrade PostgreSQL» de Mattermost.</translation>
     </message>
     <message>
-        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
-        <translation>El archivo de configuración comparte carpeta con otros elementos, que una restauración sustituiría. Póngalo en una carpeta propia o restaure solo database.dump.</translation>
+        <source>A restore replaces whole folders, so the configuration, the uploads and the plugins each need a separate one. Move them, or restore only database.dump.</source>
+        <translation>Una restauración sustituye carpetas enteras, así que la configuración, los archivos subidos y los plugins necesitan cada uno la suya. Muévalos o restaure solo database.dump.</translation>
     </message>
     <message>
         <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>

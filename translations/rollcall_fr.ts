@@ -20701,8 +20701,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Ces étapes nécessitent les outils PostgreSQL de Debian ou d’Ubuntu, absents de cet hôte. Suivez plutôt la page « Upgrade PostgreSQL » de Mattermost.</translation>
     </message>
     <message>
-        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
-        <translation>Le dossier du fichier de configuration contient d’autres éléments, qu’une restauration remplacerait. Placez ce fichier dans un dossier dédié, ou ne restaurez que database.dump.</translation>
+        <source>A restore replaces whole folders, so the configuration, the uploads and the plugins each need a separate one. Move them, or restore only database.dump.</source>
+        <translation>Une restauration remplace des dossiers entiers : la configuration, les fichiers envoyés et les plugins doivent donc avoir chacun le leur. Déplacez-les, ou ne restaurez que database.dump.</translation>
     </message>
     <message>
         <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>

@@ -20466,8 +20466,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>これらのステップには Debian または Ubuntu の PostgreSQL ツールが必要ですが、このホストにはありません。代わりに Mattermost のページ「Upgrade PostgreSQL」に従ってください。</translation>
     </message>
     <message>
-        <source>The configuration file shares its folder with other things, which a restore would replace. Give it a folder of its own, or restore only database.dump.</source>
-        <translation>設定ファイルのフォルダーにはほかのファイルもあり、復元するとそれらも置き換えられます。設定ファイルを専用のフォルダーに移すか、database.dump だけを復元してください。</translation>
+        <source>A restore replaces whole folders, so the configuration, the uploads and the plugins each need a separate one. Move them, or restore only database.dump.</source>
+        <translation>復元はフォルダー全体を置き換えるため、設定、アップロード、プラグインにはそれぞれ別のフォルダーが必要です。移動するか、database.dump だけを復元してください。</translation>
     </message>
     <message>
         <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>

@@ -305,6 +305,11 @@ void GuideFollow::endIfDeserted()
     const bool needsAnswer = stop->kind == RunStop::Kind::AsksAgain || (stop->isPersonsTurn() && m_rollout->question());
     if (stop->lasts() ? isDraining && seconds < 300 : !needsAnswer || seconds < 30)
         return;
+    // A backup leaves nothing to protect, and its lock would keep the next night's from running.
+    if (m_rollout->state().plan->kind().isBackup() && !m_rollout->state().openRun())
+        m_session->unlock();
+    if (m_session->isUnlocking())
+        return;
     m_printer->interrupted();
     fail({u"run.stopped"_s, m_flooded ? u"the run needs a person, and standard input only repeats one line"_s
                                       : u"the run needs a person, and standard input has ended"_s});

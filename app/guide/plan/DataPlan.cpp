@@ -52,6 +52,30 @@ bool isOnlyForSettings(const QString &folder, const Installation &seen)
            std::ranges::none_of(others, [&folder](const QString &other) { return isWithin(other, folder); });
 }
 
+QStringList copiedFolders(const QMap<QString, QString> &values)
+{
+    QStringList folders;
+    for (const QString &name : {u"configFolder"_s, u"dataFolder"_s, u"pluginFolder"_s, u"webPluginFolder"_s}) {
+        if (values.contains(name))
+            folders << values[name];
+    }
+    return folders;
+}
+
+qsizetype foldersAround(const QString &path, const QMap<QString, QString> &values)
+{
+    return std::ranges::count_if(copiedFolders(values), [&path](const QString &each) { return isWithin(path, each); });
+}
+
+/// A restore swaps each folder as a whole, so none may hold another, and the configuration must be in its own.
+bool sharesFolders(const QMap<QString, QString> &values)
+{
+    const QString file = values.value(u"configFile"_s);
+    return (!file.isEmpty() && parentOf(file) != values.value(u"configFolder"_s)) ||
+           std::ranges::any_of(copiedFolders(values),
+                               [&values](const QString &each) { return foldersAround(each, values) > 1; });
+}
+
 } // namespace
 
 DataPlan::DataPlan(const ClusterState &state, const HostAnswers &answers, const ClusterFacts &facts)
@@ -278,16 +302,10 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
     values.insert(own);
     own = values;
 
-    const auto isInCopiedFolder = [&own](const QString &path) {
-        return std::ranges::any_of(
-            u"configFolder dataFolder pluginFolder webPluginFolder"_s.split(u' '),
-            [&](const QString &name) { return own.contains(name) && isWithin(path, own[name]); });
-    };
     const bool restoresFiles = kind.isRestore() && !own.contains(u"dump"_s);
-    if (isInCopiedFolder(own.value(restoresFiles ? u"backup"_s : u"backupFolder"_s)))
+    if (foldersAround(own.value(restoresFiles ? u"backup"_s : u"backupFolder"_s), own) > 0)
         return refuse(u"within"_s);
-    if (restoresFiles && m_state.file->nodes.size() == 1 && own.contains(u"configFile"_s) &&
-        parentOf(own[u"configFile"_s]) != own.value(u"configFolder"_s))
+    if (restoresFiles && m_state.file->nodes.size() == 1 && sharesFolders(own))
         return refuse(u"shared-folder"_s);
     addRemarks(made);
     return {};

@@ -59,8 +59,8 @@ const char *sentenceOfObstacle(const QString &word)
          QT_TRANSLATE_NOOP("Wording", "These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has "
                                       "none. Follow Mattermost's page “Upgrade PostgreSQL” instead.")},
         {u"shared-folder"_s,
-         QT_TRANSLATE_NOOP("Wording", "The configuration file shares its folder with other things, which a restore "
-                                      "would replace. Give it a folder of its own, or restore only database.dump.")},
+         QT_TRANSLATE_NOOP("Wording", "A restore replaces whole folders, so the configuration, the uploads and the "
+                                      "plugins each need a separate one. Move them, or restore only database.dump.")},
         {u"no-backup"_s,
          QT_TRANSLATE_NOOP("Wording",
                            "Name the backup: a complete backup's folder on the host, or a file that ends in .dump.")},

@@ -384,6 +384,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         rules.hasSteps(u"backup"_s))
         DataPlan(state, request.answers, input.facts).addBackupValues(made.stage);
     if (const Result<void> complete = safe ? completeStage(made.stage, state) : safe; !complete) {
+        if (choices.kind().copiesData())
+            site.judgeServices(made.plan);
         made.decision = Plan::Decision::Refuse;
         made.steps = std::make_shared<const Result<ProcedurePlan>>(complete.error());
         return made;

@@ -94,6 +94,19 @@ QString mismatchOf(const HostFacts &host, const InstallSettings &install, const 
                : QString();
 }
 
+void refuseMismatch(Plan &plan, const TargetSettings &node, const HostFacts &host, const InstallSettings &written,
+                    Reliance needs)
+{
+    if (const QString what = mismatchOf(host, node.install, written, needs); !what.isEmpty())
+        addReason(plan, {PlanReason::Kind::OtherInstallation,
+                         PlanReason::Weight::Refusal,
+                         {{u"what"_s, what},
+                          {u"node"_s, node.name},
+                          {u"service"_s, node.install.service},
+                          {u"path"_s, node.install.path},
+                          {u"correction"_s, correctionOf(host.installation, node.install)}}});
+}
+
 /// systemd stops a unit that it cannot load, but does not start it.
 void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const TargetSettings &node, const HostFacts &host)
 {
@@ -228,6 +241,12 @@ void Site::judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const
     }
 }
 
+void Site::judgeServices(Plan &plan) const
+{
+    for (const Host &host : m_hosts)
+        refuseMismatch(plan, *host.node, *host.facts, host.written, {.hasService = true});
+}
+
 void Site::judge(Plan &plan, const ProcedurePlan &steps) const
 {
     QStringList unread;
@@ -240,14 +259,7 @@ void Site::judge(Plan &plan, const ProcedurePlan &steps) const
             addReason(plan, {PlanReason::Kind::NoRoot,
                              seen.isDockerRootless ? PlanReason::Weight::Refusal : PlanReason::Weight::Warning,
                              {{u"node"_s, node.name}}});
-        if (const QString what = mismatchOf(*host.facts, node.install, host.written, needs); !what.isEmpty())
-            addReason(plan, {PlanReason::Kind::OtherInstallation,
-                             PlanReason::Weight::Refusal,
-                             {{u"what"_s, what},
-                              {u"node"_s, node.name},
-                              {u"service"_s, node.install.service},
-                              {u"path"_s, node.install.path},
-                              {u"correction"_s, correctionOf(seen, node.install)}}});
+        refuseMismatch(plan, node, *host.facts, host.written, needs);
         if (!needs.hasRelease || findReason(plan, PlanReason::Kind::Untried))
             continue;
         if (node.install.kind == InstallKind::Docker ? !seen.containers : !seen.hasProgram.has_value())

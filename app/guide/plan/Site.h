@@ -30,6 +30,8 @@ public:
     void follow(ProcedureRequest &stage) const;
     /// Refuses steps that cannot work here, and says what was not read.
     void judge(Plan &plan, const ProcedurePlan &steps) const;
+    /// For a plan without steps: a wrong unit or container may be the reason.
+    void judgeServices(Plan &plan) const;
     /// `known` is what the servers and the database told.
     std::vector<SiteFact> facts(const ClusterFacts &known) const;
 

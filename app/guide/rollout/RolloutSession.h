@@ -78,7 +78,9 @@ public:
     /// Null: there is none.
     GoAhead *goAhead() const { return m_goAhead.get(); }
 
-    /// Whether the procedure is over, and its hosts' locks are still being removed. changed() tells the end.
+    /// Removes its hosts' locks, once. That happens by itself when the procedure is over.
+    void unlock();
+    /// Whether they are still being removed. changed() tells the end.
     bool isUnlocking() const;
     /// What a person has to run on the hosts that are not known to be unlocked by now.
     std::vector<GuideText> locksLeft() const;
@@ -98,7 +100,6 @@ private:
     RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options);
     void follow();
     void proceed();
-    void unlock();
     void openWork();
     void publishWork();
     /// Writes new dumps, and what could not be written before.

@@ -11,6 +11,7 @@ is_switched() {
 await() { # while an image sets up its data, it listens only on its socket
   tries=240
   until docker exec "$1" pg_isready -q -h 127.0.0.1; do
+    docker exec "$1" true || fail 'The container of PostgreSQL has stopped.'
     [ $((tries -= 1)) -gt 0 ] || fail 'PostgreSQL does not start.'
     sleep 0.5
   done

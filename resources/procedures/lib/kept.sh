@@ -84,7 +84,8 @@ SELECT format('%s-%s|%2$s|%s|%s|%s', m[1], m[2], CASE
   END, pg_database_size(oid) / 1024, datname)
 FROM pg_database, regexp_match(datname, '_(before|restored)_(' || :'time' || ')') AS m
 WHERE datname ~ '^[\w-]+$' AND datname <> :'live' AND m IS NOT NULL AND datname IN (
-  format('rollcall_%s_%s', m[1], m[2]), format('%s_%s_%s', :'live', m[1], m[2]))
+  left(format('rollcall_%s_%s_%s', m[1], m[2], :'live'), 63),
+  format('%s_%s_%s', :'live', m[1], m[2]))
 END
 )
 survey() { # While both sides of a restore are set aside, its switch is half done.

@@ -239,8 +239,8 @@ TEST_F(CleanUpTest, DropsOnlyTheDatabasesAndClustersThatWereReplaced)
     makeCluster(live, u"-p 5432 --start"_s);
     for (const QString &name : {u"main"_s, u"own"_s, live})
         record(u"cluster"_s, Old, version + u'/' + name);
-    for (const QString &name : {u"mattermost"_s, u"mattermost_before_%1"_s.arg(Old), u"rollcall_restored_%1"_s.arg(New),
-                                u"other_before_%1"_s.arg(Old)})
+    for (const QString &name : {u"mattermost"_s, u"mattermost_before_%1"_s.arg(Old),
+                                u"rollcall_restored_%1_mattermost"_s.arg(New), u"other_before_%1"_s.arg(Old)})
         sql(u"CREATE DATABASE \"%1\""_s.arg(name));
     const QString old = u"postgresql-%1-main"_s.arg(version);
     const QString stay = u"-%1_rollcall_OLD -postgresql-%2-own"_s.arg(old, version);

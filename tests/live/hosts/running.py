@@ -183,6 +183,14 @@ class Scenes:
         self.assertIn('standard input only repeats one line', text)
         self.assertLess(len(text), 20000)
 
+    def test_a_backup_that_fails_with_nobody_there_leaves_no_lock(self):
+        self.open(1)
+        self.site.hosts['node1'].run('rm -r /opt/mattermost/data')
+        guide = self.desktop.start('sh', '-c', 'echo chat | "$0" guide "$1" backup --run', self.desktop.program,
+                                   self.site.file, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertIn('| There is no folder of uploads', guide.communicate(timeout=120)[0])
+        self.assertEqual((guide.returncode, self.locked()), (2, set()))
+
     def test_a_sudo_that_needs_a_password_is_found_first(self):
         self.open(2)
         refused = self.run_it('restart', '--confirm-manual', '--journal', self.journal, name='yes')

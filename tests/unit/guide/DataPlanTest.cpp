@@ -171,7 +171,9 @@ TEST(DataPlan, TheConfigurationIsTheOneInUse)
     const QString shared = OnDebian + u"Site.configFile=/etc/mattermost.json\n"_s;
     EXPECT_THAT(DataSite({.procedure = u"backup"_s}, shared).commands(),
                 AllOf(HasSubstr("config='/opt/mattermost/config'"), HasSubstr("config_file='/etc/mattermost.json'")));
-    EXPECT_THAT(DataSite(restoreOf(u"/b"_s), shared).said(), HasSubstr("shares its folder"));
+    EXPECT_THAT(DataSite(restoreOf(u"/b"_s), shared).said(), HasSubstr("each need a separate one"));
+    EXPECT_THAT(DataSite(restoreOf(u"/b"_s), OnDebian + u"Site.pluginFolder=/opt/mattermost/data/plugins"_s).said(),
+                HasSubstr("each need a separate one"));
     EXPECT_THAT(DataSite(restoreOf(u"/opt/mattermost/data/b"_s), OnDebian).said(), HasSubstr("inside a folder"));
 }
 

@@ -3,12 +3,16 @@
 # shellcheck shell=sh
 # Dumps the database, and reads the dump to its end. A failure deletes the unfinished backup.
 database='{dbName}'
+needs_settings='{dumpsSettings}'
 set -eu
 . ./unfinished.sh
 . ./room.sh
 # shellcheck source=postgres.host.sh
 . './postgres.{databaseIn}.sh'
 connect
+table=$(sql -d "$database" -c "SELECT to_regclass('configurations')")
+[ "$needs_settings" = no ] || [ -n "$table" ] ||
+  fail "The settings are in another database than $database, so this backup would lack them."
 size=$(sql -d "$database" -c "
   SELECT sum(pg_table_size(oid))::bigint / 1024 FROM pg_class WHERE relkind = 'r'")
 need_room "$size" "$(df -Pk .)"

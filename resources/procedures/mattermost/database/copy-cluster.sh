@@ -13,6 +13,10 @@ set -eu
 on_release database <<END
 [ "\$(pg_conftool -s $from $cluster show port)" = $place ] || exit 0
 echo auto >'$settings/$from/$cluster/start.conf'
+if [ -d '$settings/$to/$new_cluster' ]; then # the copy is stale from now on
+  echo manual >'$settings/$to/$new_cluster/start.conf'
+  pg_ctlcluster $to $new_cluster stop || true
+fi
 systemctl daemon-reload
 pg_ctlcluster $from $cluster status >/dev/null || pg_ctlcluster $from $cluster start
 END

@@ -22,6 +22,7 @@ if [ "$(port_of "$to" "$new_cluster")" != "$place" ]; then
   stop_cluster "$to" "$new_cluster"
   pg_conftool "$to" "$new_cluster" set port "$place"
 fi
+find "$settings/$from/$cluster/" -name pg_hba.conf -exec sed -i '/ reject # Rollcall /d' {} +
 pg_ctlcluster "$to" "$new_cluster" status || pg_ctlcluster "$to" "$new_cluster" start
 connect
 [ ! -e "$state/counted/figures" ] || cat "$state/counted/figures"

@@ -25,6 +25,7 @@ if ! is_switched; then
     -e "\$a POSTGRES_IMAGE_TAG=$tag" -e "\$a POSTGRES_DATA_PATH=$path"
 fi
 compose up -d --no-deps -t 90 "$db_service"
+find "$old_folder/" -maxdepth 3 -name pg_hba.conf -exec sed -i '/ reject # Rollcall /d' {} +
 find_container
 await "$place"
 connect

@@ -16,5 +16,10 @@ for part in $parts; do
   case $(realpath "$backup") in
     "$folder"/*) fail "The backup lies inside $folder, which it replaces. Move it out first." ;;
   esac
+  for other in $parts; do
+    [ "$other" = "$part" ] || case $(folder_of "$other")/ in
+      "$folder"/*) fail "The folder for $other lies inside $folder, so they cannot be swapped." ;;
+    esac
+  done
 done
 [ "$merges_settings" = no ] || python3 --version
