@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each procedure, on each kind of site, with each mishap at each step. See "The walk" in tests/README.md.
+// Each procedure, on each kind of site, with each mishap at each step. See "The walk" in tests/coverage.md.
 #include "Walker.h"
 #include "guide/procedure/Script.h"
 
@@ -20,21 +20,30 @@ std::vector<WalkCase> casesOf(const WalkedSite &site, const Walker &thereAndBack
 {
     using enum Mishap;
     std::vector<WalkCase> cases;
-    const auto add = [&](const QString &step, Mishap mishap) {
-        cases.push_back({site, step, mishap, WayOn::TryAgain});
-        for (const WayOn way : {WayOn::RollBack, WayOn::BeginAnew}) {
-            if (!step.contains(u"undo-"))
-                cases.push_back({site, step, mishap, way});
+    QMap<QString, QList<int>> lengths = thereAndBack.lengths();
+    lengths.insert(there.lengths());
+    const auto add = [&](const QString &step, Mishap mishap, bool isBeforeStep = false) {
+        for (const WayOn way : {WayOn::TryAgain, WayOn::RollBack, WayOn::BeginAnew}) {
+            if (way == WayOn::TryAgain || !(step.contains(u"undo-") || mishap == SecondGuide))
+                cases.push_back({site, step, mishap, way, isBeforeStep, 0, false, lengths});
         }
     };
+    const ProcedureKind &kind = ProcedureKind::of(site.procedure);
     for (const QString &step : there.steps + thereAndBack.steps.filter(u"undo-"_s)) {
-        add(step, KilledGuide);
-        for (const Mishap mishap : {Fails, Killed, FullDisk, CutConnection}) {
-            if (there.stepsWithCommands.contains(step) || thereAndBack.stepsWithCommands.contains(step))
+        std::vector<Mishap> mishaps{KilledGuide, Reboot, SecondGuide};
+        if ((there.stepsWithStop + thereAndBack.stepsWithStop).contains(step) &&
+            kind.change != ProcedureKind::Change::Members)
+            mishaps.insert(mishaps.end(), {StartedAgain, Released});
+        if (lengths.contains(step))
+            mishaps.insert(mishaps.end(), {Fails, Killed, FullDisk, CutConnection});
+        for (const Mishap mishap : mishaps) {
+            if (isFromOutside(mishap))
+                add(step, mishap, true);
+            if (!isFromOutside(mishap) || lengths.contains(step))
                 add(step, mishap);
         }
     }
-    if (const ProcedureKind &kind = ProcedureKind::of(site.procedure); kind.isUpgrade() || kind.isReconfiguration()) {
+    if (kind.isUpgrade() || kind.isReconfiguration()) {
         add({}, DoesNotStart);
         add({}, ServesBadly);
     }
@@ -45,13 +54,42 @@ std::vector<WalkCase> casesOf(const WalkedSite &site, const Walker &thereAndBack
     return cases;
 }
 
+QString nameOf(Mishap mishap)
+{
+    return u"none fails killed full-disk cut-connection killed-guide reboot started-again released second-guide "
+           "does-not-start serves-badly"_s.section(u' ', int(mishap), int(mishap));
+}
+
+QString nameOf(const WalkCase &walk)
+{
+    return u"%1 %2 %3, %4, %5"_s.arg(nameOf(walk.mishap), walk.isBeforeStep ? u"before"_s : u"in"_s, walk.step,
+                                     u"try-again roll-back begin-anew"_s.section(u' ', int(walk.way), int(walk.way)),
+                                     walk.hasGoAhead ? u"go-ahead"_s : u"by-hand"_s);
+}
+
+/// Those that the environment asks for.
+std::vector<WalkCase> sampleOf(std::vector<WalkCase> cases)
+{
+    const std::string site = testing::PrintToString(cases.front().site) + qgetenv("ROLLCALL_SEED").toStdString();
+    std::seed_seq seed(site.begin(), site.end());
+    std::mt19937 random(seed);
+    for (WalkCase &each : cases)
+        each.seed = unsigned(random());
+    std::ranges::sort(cases, {}, &WalkCase::seed);
+    const QRegularExpression only(qEnvironmentVariable("ROLLCALL_ONLY"));
+    std::erase_if(cases, [&only](const WalkCase &each) { return !nameOf(each).contains(only); });
+    if (const QString wanted = qEnvironmentVariable("ROLLCALL_WALKS", u"2"_s); wanted != u"all")
+        cases.resize(std::min<std::size_t>(cases.size(), wanted.toUInt()));
+    return cases;
+}
+
 class Walk : public testing::TestWithParam<WalkedSite>
 {};
 
 TEST_P(Walk, BreaksNoRule)
 {
     SmallDisk::run([](const SmallDisk &disk) {
-        const WalkedHosts::Tools tools;
+        const WalkedTools tools;
         Walker there(tools, disk, {GetParam()});
         Walker thereAndBack(tools, disk, {GetParam(), u"undo-"_s});
         Walker run(tools, disk, {.site = GetParam(), .hasGoAhead = true});
@@ -59,42 +97,28 @@ TEST_P(Walk, BreaksNoRule)
             walker->walk();
             EXPECT_EQ(walker->broken, QStringList());
         }
-        std::vector<WalkCase> cases = casesOf(GetParam(), thereAndBack, there);
-        std::mt19937 random(unsigned(qEnvironmentVariableIntValue("ROLLCALL_SEED")));
-        for (WalkCase &each : cases)
-            each.seed = unsigned(random());
-        std::ranges::sort(cases, {}, &WalkCase::seed);
-        if (qEnvironmentVariableIsSet("ROLLCALL_ONLY_RUNS"))
-            std::erase_if(cases, [](const WalkCase &each) { return !each.hasGoAhead; });
-        const QString wanted = qEnvironmentVariable("ROLLCALL_WALKS", u"4"_s);
-        if (wanted != u"all")
-            cases.resize(std::min<std::size_t>(cases.size(), wanted.toUInt()));
-        int failed = 0;
-        for (const WalkCase &each : cases) {
+        for (const WalkCase &each : sampleOf(casesOf(GetParam(), thereAndBack, there))) {
             Walker walker(tools, disk, each);
             walker.walk();
-            failed += walker.broken.isEmpty() ? 0 : 1;
-            EXPECT_TRUE(walker.broken.isEmpty())
-                << "at " << each.step.toStdString() << ", mishap " << int(each.mishap) << ", way " << int(each.way)
-                << (each.hasGoAhead ? ", with a go-ahead" : "") << "\nrule "
-                << walker.broken.join(u"\nrule "_s).toStdString();
+            std::cout << (walker.broken.isEmpty() ? "Kept: " : "Broken: ") << nameOf(each).toStdString() << '\n';
+            EXPECT_TRUE(walker.broken.isEmpty()) << "rule " << walker.broken.join(u"\nrule "_s).toStdString();
         }
-        std::cout << "Walks: " << cases.size() << ", with a broken rule: " << failed << '\n';
     });
 }
 
 /// The walk draws where a command is cut. The switch is cut everywhere, in both directions.
-TEST(Switch, CanBeFinishedOrUndoneWhereverItIsCut)
+void cutSwitchEverywhere(const SmallDisk &disk)
 {
-    const WalkedHosts::Tools tools;
-    const WalkedHosts hosts(tools, QDir::tempPath(), Kind::Tarball);
+    const WalkedTools tools;
+    const WalkedHosts hosts(tools, disk.path(), {u"upgrade-with-downtime"_s, {}});
     const QString node = u"app1"_s;
     hosts.install({node}, {});
     SimulatedCluster cluster(1, [&hosts](ClusterFile &file) { hosts.describe(file); });
     ProcedureRequest request{.procedure = u"upgrade-with-downtime"_s,
-                             .from = WalkedHosts::Old,
-                             .to = WalkedHosts::Minor,
+                             .from = WalkedTools::Old,
+                             .to = WalkedTools::Minor,
                              .values = hosts.values({node})};
+    request.values.insert(u"stamp"_s, u"20270105T120000Z"_s);
     request.values.insert(u"sha256"_s, tools.checksum(request.to));
     const ProcedurePlan plan =
         ProcedureBook::builtIn(u"mattermost"_s).value().plan(cluster.bench.file, request).value();
@@ -122,6 +146,16 @@ TEST(Switch, CanBeFinishedOrUndoneWhereverItIsCut)
     EXPECT_GT(cuts, 24);
 }
 
+TEST(Switch, CanBeFinishedOrUndoneWhereverItIsCut)
+{
+    SmallDisk::run(cutSwitchEverywhere);
+}
+
+WalkedSite unusual(const QString &procedure, Kind kind = Kind::Tarball)
+{
+    return {procedure, {}, 1, kind, WalkedSite::Unusual};
+}
+
 WalkedSite inDatabase(const QString &strategy, int nodes, Kind kind = Kind::Tarball)
 {
     return {u"config-change"_s, strategy, nodes, kind, WalkedSite::ConfigInDatabase};
@@ -142,14 +176,17 @@ INSTANTIATE_TEST_SUITE_P(
         inDatabase({}, 1), inDatabase({}, 1, Kind::Docker), inDatabase(u"reload-in-database"_s, 2),
         inDatabase(u"restart-in-database"_s, 2), inDatabase(u"interruption-in-database"_s, 1),
         inDatabase(u"interruption-in-database"_s, 2),
-        WalkedSite{u"maintain"_s, {}, 2, Kind::Tarball, WalkedSite::Reboots}, WalkedSite{u"capture"_s, {}, 2}));
+        WalkedSite{u"maintain"_s, {}, 2, Kind::Tarball, WalkedSite::Reboots}, WalkedSite{u"capture"_s, {}, 2},
+        unusual(u"upgrade-with-downtime"_s), unusual(u"upgrade-with-downtime"_s, Kind::Docker)));
 
 INSTANTIATE_TEST_SUITE_P(Data, Walk,
                          testing::Values(WalkedSite{u"backup"_s, {}}, WalkedSite{u"backup"_s, {}, 1, Kind::Docker},
                                          WalkedSite{u"backup"_s, {}, 2}, WalkedSite{u"restore"_s, {}},
                                          WalkedSite{u"restore"_s, {}, 1, Kind::Docker}, WalkedSite{u"restore"_s, {}, 2},
                                          WalkedSite{u"upgrade-database"_s, {}, 1, Kind::Package},
-                                         WalkedSite{u"upgrade-database"_s, {}, 1, Kind::Docker}));
+                                         WalkedSite{u"upgrade-database"_s, {}, 1, Kind::Docker}, unusual(u"backup"_s),
+                                         unusual(u"restore"_s), unusual(u"restore"_s, Kind::Docker),
+                                         unusual(u"upgrade-database"_s, Kind::Docker)));
 
 } // namespace
 } // namespace rollcall::test

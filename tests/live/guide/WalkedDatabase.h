@@ -3,6 +3,7 @@
 #pragma once
 
 #include "WalkedHosts.h"
+#include "WalkedSession.h"
 
 namespace rollcall::test {
 
@@ -17,9 +18,9 @@ public:
                                                                                              m_disk.path(), link));
         shell(
             hosts.isContainer()
-                ? u"mkdir volumes/db/containers && printf "
+                ? u"mkdir \"$WALK/state$HOME/containers\" && printf "
                   u"'\\nPOSTGRES_IMAGE_TAG=13-alpine\\nPOSTGRES_DATA_PATH=./volumes/db/data' >>.env && "
-                  "docker compose -f compose.yml up postgres"_s
+                  "docker compose -p \"$(cat \"$WALK/state$HOME/project\")\" up postgres"_s
                 : uR"(mkdir -p etc/postgresql/13/main var/lib/postgresql/13 && cp -a "$WALK/empty" var/lib/postgresql/13/main && )"
                   "echo 5432 >etc/postgresql/13/main/postgresql.conf && echo auto >etc/postgresql/13/main/start.conf "
                   "&& "
@@ -27,31 +28,42 @@ public:
         shell(
             psql(u"postgres"_s) +
             u"-c 'CREATE ROLE mmuser LOGIN' -c 'CREATE ROLE rollcall' -c 'CREATE DATABASE mattermost OWNER mmuser'"_s);
-        sql(u"SET ROLE mmuser; CREATE TABLE posts (id text PRIMARY KEY, deleteat int DEFAULT 0); CREATE TABLE fileinfo "
-            u"(LIKE posts); "
-            "CREATE TABLE users (LIKE posts); CREATE TABLE db_migrations AS SELECT 141 AS version; GRANT SELECT ON db_migrations TO rollcall"_s);
+        sql(u"SET ROLE mmuser; CREATE TABLE posts (id text PRIMARY KEY, createat bigint, deleteat bigint DEFAULT 0); "
+            "CREATE TABLE fileinfo (id text PRIMARY KEY, path text, createat bigint, deleteat bigint DEFAULT 0); "
+            "CREATE TABLE users (LIKE posts); CREATE TABLE db_migrations AS SELECT 141 AS version; "
+            "GRANT SELECT ON db_migrations TO rollcall"_s);
     }
-    ~WalkedDatabase()
+    ~WalkedDatabase() { stopAll(); }
+    void stopAll() const
     {
-        shell(u"find %1 -name postmaster.pid -printf '%h\\n' | xargs -rn 1 pg_ctl"_s.arg(m_disk.path()));
+        shell(u"find %1 -name postmaster.pid -printf '%h\\n' | xargs -rn 1 stop-server"_s.arg(m_disk.path()));
     }
     WalkedDatabase(const WalkedDatabase &) = delete;
     WalkedDatabase &operator=(const WalkedDatabase &) = delete;
 
-    /// What reading the installation prints.
+    /// What reading the installation prints of it.
     QString facts(bool isApart) const
     {
-        if (!m_hosts.isContainer())
-            return isApart
-                       ? u"Site.uploads=./data/\n"_s
-                       : u"Site.uploads=./data/\nSite.database=localhost|mattermost|\nSite.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main\n"_s;
-        return u"Site.uploads=./data/"
-               u"\nSite.database=postgres|mattermost|5432\nSite.postgres=13.21\nSite.image=postgres|postgres:13-"
-               u"alpine\n"
-               "Site.mount=postgres|/var/lib/postgresql/data|%1/volumes/db/data\nSite.mount=mattermost|%2|%2\n"_s.arg(
-                   m_hosts.home(u"app1"_s), m_hosts.folder(u"app1"_s));
+        if (m_hosts.isContainer())
+            return u"Site.database=postgres|mattermost|5432\nSite.postgres=13.21\nSite.image=postgres|postgres:13-"
+                   u"alpine\n"
+                   "Site.mount=postgres|/var/lib/postgresql/data|%1/volumes/db/data\n"_s.arg(m_hosts.home(u"app1"_s));
+        return isApart ? QString()
+                       : u"Site.database=localhost|mattermost|\nSite.debian=yes\n"
+                         "Site.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main\n"_s;
     }
-    void post(const QString &id) const { sql(u"SET ROLE mmuser; INSERT INTO posts VALUES ($$%1$$)"_s.arg(id)); }
+    /// Mattermost logs in, if it may.
+    bool admits() { return m_session.open(); }
+    void logOut() { m_session.close(); }
+    /// Whether it was accepted. Either path may be empty.
+    bool post(const QString &id, const QString &upload, const QString &deleted)
+    {
+        return m_session.open() &&
+               m_session.run(u"INSERT INTO posts VALUES ($$%1$$, %4); DELETE FROM fileinfo WHERE path = $$%3$$; "
+                             "INSERT INTO fileinfo SELECT $$file of %1$$, $$%2$$, %4 WHERE length($$%2$$) > 0"_s.arg(
+                                 id, upload, deleted, QString::number(QDateTime::currentMSecsSinceEpoch())));
+    }
+    QStringList uploads() const { return sql(u"SELECT path FROM fileinfo"_s); }
     QStringList posts() const { return sql(u"SET ROLE mmuser; SELECT id FROM posts ORDER BY id"_s); }
     bool letsRollcallRead() const { return sql(u"SET ROLE rollcall; TABLE db_migrations"_s) == QStringList{u"141"_s}; }
     /// The folder of the server that the product reaches.
@@ -59,14 +71,21 @@ public:
     /// Those that would start at boot.
     qsizetype serversAtBoot() const
     {
-        return shell(m_hosts.isContainer() ? u"ls volumes/db/containers"_s : u"grep -rlx auto etc/postgresql"_s).size();
+        return shell(m_hosts.isContainer() ? uR"(ls "$WALK/state$HOME/containers")"_s
+                                           : u"grep -rlx auto etc/postgresql"_s)
+            .size();
     }
-    /// Databases and servers beside the one in use, and roles of a restore.
-    qsizetype copies() const
+    /// The names of the databases, roles and servers' folders that are not in use.
+    QStringList copies() const
     {
-        return sql(u"SELECT datname FROM pg_database WHERE datname ~ $$^mattermost_$$ UNION SELECT rolname FROM pg_roles WHERE rolname ~ $$^rollcall_$$"_s)
-                   .size() +
-               shell(u"find %1 -name pg_control"_s.arg(m_disk.path())).size() - 1;
+        return sql(u"SELECT datname FROM pg_database WHERE datname ~ $$^(mattermost|rollcall)_$$ UNION "
+                   "SELECT rolname FROM pg_roles WHERE rolname ~ $$^rollcall_$$"_s) +
+               shell(u"find %1 -name PG_VERSION ! -path '*/base/*' ! -samefile %2/PG_VERSION -printf '%h\\n' | "
+                     "sed 's,.*/,,'"_s.arg(m_disk.path(), folder()));
+    }
+    bool refusesLogins() const
+    {
+        return !sql(u"SELECT type FROM pg_hba_file_rules WHERE auth_method = $$reject$$"_s).isEmpty();
     }
     /// In any database of any server, whether that runs or not.
     bool keeps(const QString &post) const
@@ -94,6 +113,7 @@ private:
 
     const WalkedHosts &m_hosts;
     QTemporaryDir m_disk;
+    WalkedSession m_session{m_hosts.net() + u".1"_s};
 };
 
 } // namespace rollcall::test

@@ -28,7 +28,7 @@ public:
             u"other (server|node)|the others|High Availability|([Aa]ll|[Ee]very|first)( of the)? (server|node)|whole cluster"_s);
         const QString sentence = text.english();
         for (const QRegularExpressionMatch &match : Version.globalMatch(sentence)) {
-            if (match.captured() != WalkedHosts::Old && match.captured() != m_to)
+            if (match.captured() != WalkedTools::Old && match.captured() != m_to)
                 m_fault(u"it speaks of another version: "_s + sentence);
         }
         if (m_bench.cluster.nodes.size() == 1 && sentence.contains(Others))

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "WalkedData.h"
+#include "WalkedCommands.h"
 #include "WalkedWords.h"
 #include "guide/plan/Preparation.h"
 #include "guide/rollout/Rollback.h"
@@ -15,52 +15,29 @@
 #include "support/SmallDisk.h"
 #include "unit/guide/RolloutBench.h"
 
-#include <QUuid>
 #include <random>
 
 namespace rollcall::test {
-
-/// A procedure on a kind of site.
-struct WalkedSite
-{
-    QString procedure;
-    QString strategy;
-    int nodes = 1;
-    InstallSettings::Kind kind = InstallSettings::Kind::Tarball;
-    enum Trait { Plain, ConfigInDatabase, Reboots } trait = Plain;
-};
-
-enum class Mishap { None, Fails, Killed, FullDisk, CutConnection, KilledGuide, DoesNotStart, ServesBadly };
-enum class WayOn { TryAgain, RollBack, BeginAnew };
-
-struct WalkCase
-{
-    WalkedSite site;
-    QString step = {}; ///< where the mishap is; with `undo-` in it, the procedure is rolled back to get there
-    Mishap mishap = Mishap::None;
-    WayOn way = WayOn::TryAgain;
-    unsigned seed = 0;
-    bool hasGoAhead = false; ///< Rollcall runs the steps, and the person only does what it leaves to them
-};
 
 /// A person who does what the guide offers, meets one mishap, and notes each rule that is broken.
 class Walker
 {
 public:
-    Walker(const WalkedHosts::Tools &tools, const SmallDisk &disk, WalkCase walk)
+    Walker(const WalkedTools &tools, const SmallDisk &disk, WalkCase walk)
         : m_tools(tools),
           m_disk(disk),
           m_walk(std::move(walk)),
           m_random(m_walk.seed),
-          m_hosts(tools, disk.path(), m_walk.site.kind, ProcedureKind::of(m_walk.site.procedure).copiesData()),
+          m_hosts(tools, disk.path(), m_walk.site),
           m_bench(m_walk.site.nodes, [this](ClusterFile &file) { m_hosts.describe(file); }),
           m_kind(ProcedureKind::of(m_walk.site.procedure)),
-          m_to(draw(2) == 0 ? WalkedHosts::Minor : WalkedHosts::Patch)
+          m_to(draw(2) == 0 ? WalkedTools::Minor : WalkedTools::Patch)
     {}
 
-    QStringList broken; ///< each begins with the number of its rule
-    QStringList steps;  ///< that were begun, in order
-    QStringList stepsWithCommands;
+    QStringList broken;        ///< each begins with the number of its rule
+    QStringList steps;         ///< that were begun, in order
+    QStringList stepsWithStop; ///< a server was down at their beginning or after one of their commands
+    const QMap<QString, QList<int>> &lengths() const { return m_commands.lengths; }
 
     void walk()
     {
@@ -77,8 +54,13 @@ public:
         m_disk.makeRoom();
         if (goesForward && broken.isEmpty())
             expectServed(true);
-        if (broken.filter(u"1: "_s).isEmpty())
-            m_data.expectKept(goesForward, !steps.filter(u".start-"_s).isEmpty());
+        if (!broken.filter(u"1: "_s).isEmpty())
+            return;
+        const auto beginsSwitch = [](const RolloutEvent &event) {
+            return event.kind == RolloutEvent::Kind::Begun && event.step.contains(u".switch-");
+        };
+        m_data.followServer(m_servers.hasAnnouncedLoss);
+        m_data.expectKept(goesForward, std::ranges::any_of(m_bench.events, beginsSwitch));
     }
 
 private:
@@ -103,29 +85,12 @@ private:
             WalkedHosts::write(
                 m_hosts.folder(u"app2"_s),
                 {{u"config/config.json"_s, WalkedHosts::padded(R"({"TeamSettings": {"SiteName": "odd"}})")}});
-        for (const QString &name : std::as_const(m_names)) {
-            Node &node = m_bench.cluster.node(name);
-            node.configHash = node.fileHash = m_settings[name] = m_hosts.setting(name);
-            node.isRunning = node.isInProxy = m_hosts.isInProxyFile(name);
-        }
+        m_servers.setUp(m_names);
         m_data.setUp(m_names);
         if (m_kind.copiesData())
             m_data.backUp(prepared(u"backup"_s).steps->value());
-        m_bench.cluster.uploads = [this](const Node &node) {
-            return m_isBad && m_walk.mishap == Mishap::ServesBadly && isChanged(node.version, settingInUse(node))
-                       ? Attempts{.broken = 6}
-                       : Attempts{.worked = 6, .seconds = 0.3};
-        };
-        m_isBad = m_walk.mishap >= Mishap::DoesNotStart;
     }
     bool isInDatabase() const { return m_walk.site.trait == WalkedSite::ConfigInDatabase; }
-    QString storedSetting(const QString &node) const { return isInDatabase() ? m_inDatabase : m_hosts.setting(node); }
-    /// A node reports a change in the database at once, also of what it reads only when it starts.
-    QString settingInUse(const Node &node) const { return isInDatabase() ? node.fileHash : node.configHash; }
-    bool isChanged(const QString &version, const QString &setting) const
-    {
-        return version != WalkedHosts::Old || setting == u"after";
-    }
 
     Preparation prepared(const QString &procedure)
     {
@@ -159,13 +124,16 @@ private:
             fault(1, u"there is no plan: "_s + prepared.steps->error().message);
             return true;
         }
-        m_hasAnnouncedDowntime = hasDowntime(prepared.plan);
+        m_servers.hasAnnouncedDowntime = hasDowntime(prepared.plan);
+        m_servers.hasAnnouncedLoss = false;
         m_schemaBefore = m_bench.cluster.nodes.front().migrations;
         return follow(prepared.steps->value());
     }
 
     void rollBack()
     {
+        if (state().isOver()) // it has come to its end meanwhile
+            m_commands.unlock();
         const Result<ProcedurePlan> back = planRollback(state(), *m_bench.cluster.last);
         if (back)
             m_words.expectTrueAccount(back.value(), m_schemaBefore);
@@ -173,9 +141,12 @@ private:
             fault(1, u"there is no way back: "_s + back.error().message);
         std::ignore = rollout().abort(u"rollback"_s);
         if (back) {
-            m_hasAnnouncedDowntime = back.value().hasDowntime();
+            m_servers.hasAnnouncedDowntime = back.value().hasDowntime();
+            m_servers.hasAnnouncedLoss = !lossNotices(back.value()).empty();
             follow(back.value());
             m_words.expectOfferOfDump(back.value());
+        } else {
+            m_commands.unlock();
         }
     }
 
@@ -186,13 +157,23 @@ private:
         m_goAhead.reset();
         m_bench.start(plan, 30s);
         m_runs.clear();
+        if (!plan.isRollback())
+            m_commands.forward = state().plan;
         for (int turn = 0; turn < 40 * std::ssize(plan.steps); ++turn) {
             m_bench.look();
-            if (state().isOver())
+            if (state().isOver()) {
+                m_commands.unlock();
                 return true;
+            }
             if (!state().current())
                 continue;
             const ProcedureStep step = *state().current();
+            if (m_walk.isBeforeStep && step.id == m_walk.step && !std::exchange(m_hasHappened, true)) {
+                m_commands.intrude(step, {});
+                if (turnsBack())
+                    return false;
+                continue;
+            }
             if (state().phase != RolloutPhase::Entering && !m_runs.contains(step.id)) {
                 if (!begin(step))
                     return false;
@@ -209,8 +190,9 @@ private:
                 continue;
             }
             const bool hasStopped = !runCommands(step) || isStuck();
-            if (hasStopped && !plan.isRollback() && m_walk.way != WayOn::TryAgain)
+            if (hasStopped && turnsBack())
                 return false;
+            followAdvice();
             if (hasStopped)
                 tryAgain(step);
             else
@@ -225,6 +207,9 @@ private:
         return true;
     }
 
+    /// When something has gone wrong.
+    bool turnsBack() { return m_walk.way != WayOn::TryAgain && !state().plan->isRollback(); }
+
     /// One turn of a run. False: the person turns back. Nothing: it is their turn.
     std::optional<bool> letRun(const ProcedureStep &step)
     {
@@ -237,7 +222,7 @@ private:
             if (std::exchange(m_hasFailed, false) || (hadStopped && !started->step.startsWith(u"hold")))
                 fault(5, u"it went on by itself in "_s + started->step);
             m_hasFailed = !runCommands(*state().current(), started) && m_goAhead;
-            return m_goAhead || m_walk.way == WayOn::TryAgain || state().plan->isRollback();
+            return m_goAhead || !turnsBack();
         }
         EXPECT_EQ(state().runs.size(), before);
         const RunStop *stop = m_goAhead->stop();
@@ -258,8 +243,9 @@ private:
             return true;
         if (m_walk.mishap == Mishap::None)
             fault(5, u"it stops for nothing in %1: %2"_s.arg(step.id, stop->advice.headline.english()));
-        if (!state().plan->isRollback() && m_walk.way != WayOn::TryAgain)
+        if (turnsBack())
             return false;
+        followAdvice();
         mend();
         m_hasFailed = false;
         if (stop->kind == RunStop::Kind::Held)
@@ -304,15 +290,14 @@ private:
     {
         m_runs.insert(step.id, 0);
         steps << step.id;
-        if (!step.commands.empty())
-            stepsWithCommands << step.id;
+        noteStop(step);
         for (const GuideText &text : {step.title, step.why, step.expected, step.back.text, step.back.lost})
             m_words.expectTrue(text);
         if (step.name() == u"accept-loss")
             m_words.expectLoss(m_unsavedPosts);
         if (step.name() == u"stop-all" && m_kind.isRestore() && m_goAhead && !m_shown.join(u' ').contains(u"RENAME"))
             fault(5, u"it stops the server on the first go-ahead"_s);
-        letUsersWork(step);
+        m_servers.letUsersWork(m_kind.isUpgrade() && step.isSoak);
         m_unsavedPosts = m_data.postsNotInBackup();
         const auto &all = state().plan->steps;
         const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto &each) { return each.isSoak; });
@@ -322,7 +307,7 @@ private:
         if (m_walk.mishap == Mishap::KilledGuide && step.id == m_walk.step && step.commands.empty() &&
             !std::exchange(m_hasHappened, true)) {
             killGuide();
-            return m_walk.way == WayOn::TryAgain || state().plan->isRollback();
+            return !turnsBack();
         }
         return true;
     }
@@ -351,51 +336,58 @@ private:
         }
         const bool strikes = step.id == m_walk.step && m_walk.mishap < Mishap::DoesNotStart &&
                              m_walk.mishap != Mishap::None && !std::exchange(m_hasHappened, true);
-        const std::size_t struck = strikes ? indexes[std::size_t(draw(indexes.size()))] : step.commands.size();
-        const bool isDone = std::ranges::all_of(indexes, [&](std::size_t index) {
-            return runCommand(step, index, index == struck ? m_walk.mishap : Mishap::None);
-        });
+        const auto [struck, after] = strikes ? m_commands.drawPlace(step, indexes) : std::pair(step.commands.size(), 0);
+        bool isDone = true;
+        for (const std::size_t index : indexes)
+            isDone = isDone && runCommand(step, index, index == struck ? m_walk.mishap : Mishap::None, after);
         judgeRuns(rollout(), m_bench.cluster.clock.utc());
         if (isDone)
             m_runs[step.id] = -1;
         if (isDone && step.traits.has(PlanTrait::BacksUp))
             m_data.noteBackups();
-        return isDone;
+        if (!strikes || !isFromOutside(m_walk.mishap) || !turnsBack())
+            return isDone;
+        m_goAhead.reset();
+        return false;
     }
 
-    bool runCommand(const ProcedureStep &step, std::size_t index, Mishap mishap)
+    bool runCommand(const ProcedureStep &step, std::size_t index, Mishap mishap, int after)
     {
-        CommandRun run{
-            .id = QUuid::createUuid().toString(QUuid::Id128), .step = step.id, .command = index, .login = u"host"_s};
+        CommandRun run = m_commands.newRun(step, index);
         EXPECT_TRUE(rollout().recordRun(run));
-        if (mishap == Mishap::FullDisk)
+        if (mishap == Mishap::FullDisk) {
             m_disk.fill(draw(3) * qint64{4096});
-        const bool isCut = mishap == Mishap::Fails || mishap == Mishap::Killed;
-        run.status = RunStatus::NotStarted;
-        if (mishap != Mishap::CutConnection || draw(2) == 0) {
-            const WalkedHosts::Result result =
-                m_hosts.run(step.commands[index], m_bench.cluster.clock.utc(),
-                            {isCut ? 1 + draw(1 + m_random() % 8) : 0, mishap == Mishap::Killed});
-            const bool isKilled = result.isKilled || mishap == Mishap::Killed;
-            run.status = mishap == Mishap::CutConnection ? RunStatus::Abandoned
-                         : isKilled                      ? RunStatus::Killed
-                                                         : RunStatus::Exited;
-            run.exitStatus =
-                run.status != RunStatus::Exited ? 0 : std::max(result.status, int(mishap == Mishap::Fails));
-            run.output = result.output;
-            for (const QString &event : m_hosts.takeEvents()) {
-                if (event.endsWith(u" config"))
-                    run.exitStatus += changeDatabase(event.contains(u" edit ")) ? 0 : 1;
-                else
-                    apply(event.section(u' ', 0, 0), event.section(u' ', 1));
-            }
+            m_servers.isDiskFull = true;
         }
+        run.status = RunStatus::NotStarted;
+        if (mishap != Mishap::CutConnection || draw(2) == 0)
+            m_commands.execute(step, run, mishap, after);
         if (mishap == Mishap::KilledGuide)
             killGuide();
         EXPECT_TRUE(rollout().recordRun(run));
         if (!run.hasSucceeded())
-            m_failure = run.output.left(300);
+            m_failure = run.output.right(300);
+        noteStop(step);
         return run.hasSucceeded() && mishap != Mishap::KilledGuide;
+    }
+
+    void noteStop(const ProcedureStep &step)
+    {
+        if (!std::ranges::all_of(m_bench.cluster.nodes, &Node::isRunning))
+            stepsWithStop << step.id;
+    }
+
+    /// The person runs the commands that the guide gives when a step is not safe, and repeats a step that has stalled.
+    void followAdvice()
+    {
+        if (!isFromOutside(m_walk.mishap))
+            return;
+        const StepAdvice hazard = hazardOf(rollout()).value_or(StepAdvice());
+        for (const ProcedureCommand &command : hazard.commands)
+            m_commands.runAtOnce(command);
+        if (!m_goAhead && state().current() && m_runs.value(state().current()->id) < 0 &&
+            stallOf(rollout(), m_bench.cluster.clock.utc()))
+            m_runs[state().current()->id] = 1;
     }
 
     void killGuide()
@@ -407,60 +399,11 @@ private:
         m_bench.look();
     }
 
-    /// False: there is no server that could take the change.
-    bool changeDatabase(bool isThroughServer)
-    {
-        std::vector<Node> &nodes = m_bench.cluster.nodes;
-        if (isThroughServer && std::ranges::none_of(nodes, &Node::isRunning))
-            return false;
-        m_inDatabase = state().plan->isRollback() ? u"before"_s : u"after"_s;
-        for (Node &node : nodes) {
-            if (isThroughServer)
-                node.configHash = m_inDatabase;
-            if (isThroughServer && m_walk.site.strategy.startsWith(u"reload"))
-                node.fileHash = m_inDatabase;
-        }
-        return true;
-    }
-
-    void apply(const QString &host, const QString &verb)
-    {
-        SimulatedCluster &cluster = m_bench.cluster;
-        if (host == u"proxy") {
-            cluster.isProxyRunning = verb == u"reload" ? cluster.isProxyRunning : verb != u"stop";
-            for (const QString &name : std::as_const(m_names))
-                cluster.node(name).isInProxy = m_hosts.isInProxyFile(name);
-            return expectNobodyCutOff();
-        }
-        Node &node = cluster.node(host);
-        if (verb == u"start" && node.isRunning)
-            return;
-        node.fileHash = storedSetting(host);
-        node.installed = m_hosts.installed(host);
-        if (verb == u"reload" && node.isRunning && !node.fileHash.isEmpty())
-            node.configHash = node.fileHash;
-        if (verb == u"stop" || verb.endsWith(u"restart"))
-            node.isRunning = false;
-        expectNobodyCutOff(verb == u"start");
-        for (int i = 0; i < 2 && verb == u"host-restart"; ++i)
-            m_bench.look();
-        const bool canStart =
-            !node.installed.isEmpty() && !node.fileHash.isEmpty() &&
-            !(m_isBad && m_walk.mishap == Mishap::DoesNotStart && isChanged(node.installed, node.fileHash));
-        if (!verb.endsWith(u"start") || !canStart)
-            return;
-        m_data.expectAtStart(state().plan->isRollback());
-        const std::vector<int> schema = node.migrations;
-        cluster.start(node);
-        for (Node &each : cluster.nodes)
-            each.migrations = node.version == WalkedHosts::Minor ? each.migrations : schema;
-    }
-
     bool isStuck()
     {
         for (const GateStatus &each : rollout().gates())
             m_words.expectTrue(each.result.evidence);
-        if (state().isOver() || !m_isBad)
+        if (state().isOver() || !m_servers.isBad)
             return false;
         const std::optional<StepAdvice> stall = stallOf(rollout(), m_bench.cluster.clock.utc());
         for (const GuideText &detail : stall ? stall->details : std::vector<GuideText>())
@@ -471,17 +414,17 @@ private:
     void mend()
     {
         m_disk.makeRoom();
-        m_isBad = false;
+        m_servers.isBad = false;
     }
 
     void tryAgain(const ProcedureStep &step)
     {
-        const bool wasBad = m_isBad && !state().plan->isRollback();
+        const bool wasBad = m_servers.isBad && !state().plan->isRollback();
         if (wasBad && rollout().canSetAside())
             EXPECT_TRUE(rollout().setAside());
         else if (wasBad && m_runs.value(step.id) < 0)
             m_runs[step.id] = 1;
-        m_isBad = m_isBad && !wasBad;
+        m_servers.isBad = m_servers.isBad && !wasBad;
         m_disk.makeRoom();
     }
 
@@ -497,56 +440,13 @@ private:
             std::ignore = rollout().confirm(gate.id);
     }
 
-    void letUsersWork(const ProcedureStep &step)
-    {
-        if (m_walk.mishap == Mishap::FullDisk && m_hasHappened)
-            return;
-        for (const QString &name : std::as_const(m_names)) {
-            if (!m_bench.cluster.node(name).isRunning || (m_kind.addsNode() && name == u"app2"))
-                continue;
-            m_data.letUsersWork(name, steps.size(), m_kind.isUpgrade() && step.isSoak);
-        }
-    }
-
-    // The rules.
-
     void expectServed(bool isForward)
     {
-        if (!broken.filter(u"1: "_s).isEmpty())
-            return;
-        for (const QString &name : std::as_const(m_names)) {
-            const Node &node = m_bench.cluster.node(name);
-            const bool isMember =
-                m_kind.change != ProcedureKind::Change::Members || name != u"app2" || m_kind.addsNode() == isForward;
-            if ((node.isRunning && node.isInProxy && m_hosts.isInProxyFile(name) && m_bench.cluster.isProxyRunning) !=
-                isMember)
-                fault(1, name + (isMember ? u" does not serve at the end"_s : u" still serves at the end"_s));
-            const QString version = isForward && m_kind.isUpgrade() ? m_to : WalkedHosts::Old;
-            if (isMember && (node.version != version || m_hosts.installed(name) != version))
-                fault(1, u"%1 does not have all of %2 at the end"_s.arg(name, version));
-            const QString setting = !isForward                   ? m_settings[name]
-                                    : m_kind.isReconfiguration() ? u"after"_s
-                                                                 : u"before"_s;
-            if (isMember &&
-                (node.configHash != setting || settingInUse(node) != setting || storedSetting(name) != setting))
-                fault(2, u"%1 does not have the setting \"%2\" at the end"_s.arg(name, setting));
-        }
+        if (broken.filter(u"1: "_s).isEmpty())
+            m_servers.expectServed(isForward, m_to);
     }
 
-    /// The proxy passes over a node that is still to start, but one that stops or is put in loses requests.
-    void expectNobodyCutOff(bool isAtStart = false)
-    {
-        const SimulatedCluster &cluster = m_bench.cluster;
-        const bool isServed =
-            cluster.isProxyRunning &&
-            std::ranges::any_of(cluster.nodes, [](const Node &node) { return node.isInProxy && node.isRunning; }) &&
-            (isAtStart ||
-             std::ranges::none_of(cluster.nodes, [](const Node &node) { return node.isInProxy && !node.isRunning; }));
-        if (!isServed && !(m_hasAnnouncedDowntime && state().plan->isDowntime(*state().current())))
-            fault(3, u"users are cut off in "_s + state().current()->id);
-    }
-
-    const WalkedHosts::Tools &m_tools;
+    const WalkedTools &m_tools;
     const SmallDisk &m_disk;
     WalkCase m_walk;
     std::mt19937 m_random;
@@ -560,17 +460,17 @@ private:
     QString m_to;
     WalkedWords m_words{m_bench, m_to, [this](const QString &what) { fault(4, what); }};
     QStringList m_names;
-    QMap<QString, QString> m_settings; ///< at the beginning
     WalkedData m_data{m_hosts, m_kind, [this](const QString &what) { fault(2, what); }};
+    WalkedServers m_servers{m_walk, m_hosts, m_bench, m_data,
+                            [this](int rule, const QString &what) { fault(rule, what); }};
+    WalkedCommands m_commands{m_walk,    m_hosts,  m_bench,
+                              m_servers, m_random, [this](int rule, const QString &what) { fault(rule, what); }};
     qsizetype m_unsavedPosts = 0; ///< when a restore counted them
     QMap<QString, int> m_runs;    ///< how often each step's commands were tried; -1: they have succeeded
     std::vector<int> m_schemaBefore;
-    QString m_inDatabase = u"before"_s;
     QString m_failure;
     int m_journals = 0;
     bool m_hasHappened = false;
-    bool m_isBad = false; ///< the new version or setting
-    bool m_hasAnnouncedDowntime = false;
 };
 
 } // namespace rollcall::test
