@@ -132,7 +132,11 @@ void handOver(const RolloutState &state, ProcedureRequest &rollback)
 
 QString unlocking(const RolloutState &state, const QString &host)
 {
-    return call(state.phase == RolloutPhase::Aborted ? u"abort"_s : u"unlock"_s, state, host);
+    // A start step is done once the server is healthy, even if its release was cut off halfway.
+    const bool hasReleased = std::ranges::any_of(state.plan->steps, [](const ProcedureStep &step) {
+        return std::ranges::any_of(step.commands, [](const auto &each) { return each.run.endsWith(u"/release"); });
+    });
+    return call(hasReleased || state.phase == RolloutPhase::Aborted ? u"abort"_s : u"unlock"_s, state, host);
 }
 
 QString unlockingByHand(const RolloutState &state, const QString &host)

@@ -147,6 +147,21 @@ TEST_F(HostLockTest, CompletionRemovesIt)
     EXPECT_TRUE(QDir(folder).isEmpty());
 }
 
+TEST_F(HostLockTest, OnlyACompletedRunThatReleasesStopsFinishesARelease)
+{
+    ASSERT_EQ(run(change(ann.rollout->state())).status, 0);
+    ASSERT_TRUE(ann.run());
+    hold(u"rm \"$0\""_s);
+    RolloutState state = ann.rollout->state();
+    EXPECT_EQ(run(hostLock::unlocking(state, u"app1"_s)).status, 0);
+    EXPECT_TRUE(has(u"release"_s));
+    ProcedurePlan upgrade = ann.plan(u"upgrade"_s);
+    upgrade.request.values.insert(u"stateFolder"_s, folder);
+    state.plan = std::make_shared<const ProcedurePlan>(upgrade);
+    EXPECT_EQ(run(hostLock::unlocking(state, u"app1"_s)).status, 0);
+    EXPECT_FALSE(has(u"release"_s));
+}
+
 TEST_F(HostLockTest, OnlySudoNeedsItAndOnlyAPlainFolderHasIt)
 {
     EXPECT_EQ(hostLock::guarded(ann.rollout->state(), {u"app1"_s, u"cat /etc/sudo "_s}, {}), u"cat /etc/sudo "_s);
