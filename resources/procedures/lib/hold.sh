@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 state='{stateFolder}'
+is_on_release() { [ -e "$state/holds/$1" ] && [ -e "$state/release" ]; }
 on_release() { # stores its input under a name; "sh $state/release" runs it
   install -d -m 755 "$state" "$state/holds"
   cat >"$state/new"

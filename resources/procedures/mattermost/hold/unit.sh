@@ -7,11 +7,14 @@ units='{unitFolder}'
 set -eu
 . ./hold.sh
 hold=$units/${service%.service}.service.d/rollcall-hold.conf
-if [ ! -e "$hold" ]; then
-  on_release unit <<END
+note_release() {
+  is_on_release unit || on_release unit <<END
 rm -f '$units'/*.service.d/rollcall-hold.conf
 systemctl daemon-reload
 END
+}
+note_release
+if [ ! -e "$hold" ]; then
   install -d -m 755 "${hold%/*}"
   cat >"$hold.new" <<END
 [Service]
@@ -23,4 +26,5 @@ END
   mv "$hold.new" "$hold"
   sync "$hold" "${hold%/*}"
 fi
+note_release # somebody may have run it meanwhile
 systemctl daemon-reload
