@@ -20964,6 +20964,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Undo the interrupted copy.</source>
         <translation>Den unterbrochenen Kopiervorgang rückgängig machen.</translation>
     </message>
+    <message>
+        <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
+        <translation>Sicherstellen, dass Mattermost gestoppt ist, damit es beim nächsten Start diese Datei liest.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -20964,6 +20964,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Undo the interrupted copy.</source>
         <translation>Deshacer la copia interrumpida.</translation>
     </message>
+    <message>
+        <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
+        <translation>Asegurarse de que Mattermost está detenido, para que lea este archivo en el próximo arranque.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

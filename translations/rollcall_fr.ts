@@ -20702,7 +20702,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>A restore replaces whole folders, so the configuration, the uploads and the plugins each need a separate one. Move them, or restore only database.dump.</source>
-        <translation>Une restauration remplace des dossiers entiers : la configuration, les fichiers envoyés et les plugins doivent donc avoir chacun le leur. Déplacez-les, ou ne restaurez que database.dump.</translation>
+        <translation>Une restauration remplace des dossiers entiers&#xa0;: la configuration, les fichiers envoyés et les plugins doivent donc avoir chacun le leur. Déplacez-les, ou ne restaurez que database.dump.</translation>
     </message>
     <message>
         <source>The search index is not restored. Purge it and index again afterwards, in the System Console.</source>
@@ -20963,6 +20963,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Undo the interrupted copy.</source>
         <translation>Annuler la copie interrompue.</translation>
+    </message>
+    <message>
+        <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
+        <translation>S’assurer que Mattermost est arrêté, afin qu’il lise ce fichier au prochain démarrage.</translation>
     </message>
 </context>
 <context>

@@ -20729,6 +20729,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Undo the interrupted copy.</source>
         <translation>中断されたコピーを取り消します。</translation>
     </message>
+    <message>
+        <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
+        <translation>次回の起動時にこのファイルが読み込まれるよう、Mattermost が停止していることを確認します。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -112,7 +112,7 @@ QString ofInstallation(const QString &name, const InstallSettings &install)
         return installationOf(install);
     if (install.composeFiles.isEmpty())
         return {};
-    const QString folder = install.composeFiles.front().section(u'/', 0, -2);
+    QString folder = install.composeFiles.front().section(u'/', 0, -2);
     if (name == "composeFolder"_L1 || name == "siteFolder"_L1)
         return folder;
     if (name == "filesFolder"_L1)

@@ -64,16 +64,18 @@ TEST(SuspiciousTextTest, CountsOnceWhereverChunksEnd)
 TEST(SuspiciousTextTest, IsQuietOnRealFiles)
 {
     const Redaction redaction;
-    int files = 0;
-    int loud = 0;
+    // By name, because every release stores the same samples again.
+    QSet<QString> files;
+    QSet<QString> loud;
     for (QDirIterator each(dataPath(), QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
         QFile file(each.next());
         ASSERT_TRUE(file.open(QFile::ReadOnly));
-        ++files;
+        files << each.fileName();
         // As it is in a bundle.
-        loud += countIn(redaction.body(file.read(1 << 17))) > 0 ? 1 : 0;
+        if (countIn(redaction.body(file.read(1 << 17))) > 0)
+            loud << each.fileName();
     }
-    EXPECT_LE(loud * 40, files); // some hold random public keys
+    EXPECT_LE(loud.size() * 40, files.size()) << qPrintable(loud.values().join(u'\n')); // some hold random public keys
 }
 
 class SuspiciousFilesTest : public ArchiveFixture

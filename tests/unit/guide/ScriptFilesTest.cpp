@@ -38,7 +38,7 @@ TEST(ScriptFiles, EachCanBeReadByAPerson)
 TEST(ScriptFiles, AValueStaysText)
 {
     const CommandBench bench;
-    const QString backup = bench.path(u"a '$(touch mark)' `touch mark` \"b\"\nROLLCALL\ntouch mark"_s);
+    QString backup = bench.path(u"a '$(touch mark)' `touch mark` \"b\"\nROLLCALL\ntouch mark"_s);
     bench.run(scriptCommand(u"mattermost/backup/begin.sh"_s, [&backup](const QString &) { return backup; }));
     EXPECT_EQ(bench.content(u"mark"_s), "MISSING");
     EXPECT_EQ(QDir(bench.path({})).entryList({u"a '$(touch mark)'*.part"_s}).size(), 1);

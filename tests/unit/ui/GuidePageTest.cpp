@@ -141,24 +141,14 @@ TEST_F(GuidePageTest, QuestionsAreConfirmedAndOutputIsChecked)
 
 TEST_F(GuidePageTest, TheSameCommandOnSeveralNodesIsShownOnceWithAllOfThem)
 {
-    cluster.start();
+    cluster.start(u"config-change"_s);
     open();
     cluster.sweep();
     settle();
-    click(u"confirm:"_s + gate(GateKind::Confirmed));
-    cluster.sweep();
-    settle();
-    ASSERT_EQ(cluster.step(), u"backup"_s);
-    QStringList hosts;
-
-    for (const ProcedureCommand &command : cluster.session().state().current()->commands) {
-
-        if (command.host != "database"_L1)
-            hosts.append(command.host);
-    }
+    ASSERT_EQ(cluster.step(), u"backup-config"_s);
+    const QStringList hosts = cluster.session().state().plan->nodes;
     ASSERT_GT(hosts.size(), 1);
-    const auto copies = find<QWidget>(u"section:commands"_s)->findChildren<QPushButton *>(u"copyCommand"_s);
-    EXPECT_EQ(copies.size(), 2) << "one for the database, one for all nodes";
+    EXPECT_EQ(find<QWidget>(u"section:commands"_s)->findChildren<QPushButton *>(u"copyCommand"_s).size(), 1);
     EXPECT_TRUE(shows(u"On %1"_s.arg(hosts.join(u", "_s))));
 }
 
