@@ -108,6 +108,34 @@ bool isUndone(const QString &id, const RolloutState &rollback)
                                [&undo](const ProcedureStep &done) { return former::equalOf(done.id) == undo; });
 }
 
+/// A node takes up a setting in the database at any start, also after a reboot. So once that change has begun, the way
+/// back also restarts the nodes that the procedure had not come to. `undo` is still in the order of the plan.
+void addRestarts(std::vector<const ProcedureStep *> &undo, const RolloutState &state)
+{
+    const std::vector<ProcedureStep> &steps = state.plan->steps;
+    const auto isBegun = [&](const ProcedureStep &step) {
+        return state.times[std::size_t(&step - steps.data())].begunAt.isValid();
+    };
+    const ProcedureStep *change = state.plan->step(PlanTrait::ChangesAll);
+    if (!change || !isBegun(*change))
+        return;
+    const bool isInTurn = isUndoneFirst(*change, *state.plan);
+    std::vector<const ProcedureStep *> untouched;
+    for (const ProcedureStep &step : steps) {
+        if (isBegun(step) || step.back.text.isEmpty() || (!isInTurn && !step.covers.contains(change->id)))
+            continue;
+        const auto isOfItsTurn = [&](const ProcedureStep &each) { return each.round == step.round && isBegun(each); };
+        const auto hasStopped = [&](const ProcedureStep &each) { return isOfItsTurn(each) && !each.worked.isEmpty(); };
+        if (!isInTurn)
+            std::erase(undo, change);
+        if (isInTurn && std::ranges::none_of(steps, isOfItsTurn))
+            untouched.push_back(&step);
+        else if (!step.worked.isEmpty() || std::ranges::none_of(steps, hasStopped)) // a stopped node is drained already
+            undo.push_back(&step);
+    }
+    undo.insert(undo.begin(), untouched.begin(), untouched.end());
+}
+
 /// Where this upgrade, or the one that it undoes, put its dump; empty if that was not seen.
 QString dumpOf(const RolloutState &state)
 {
@@ -149,6 +177,7 @@ std::vector<const ProcedureStep *> stepsToUndo(const RolloutState &state)
         while (state.times[i].doneAt.isValid() && settlesLast(step))
             undo.pop_back();
     }
+    addRestarts(undo, state);
     if (restore)
         undo.push_back(restore);
     std::reverse(undo.begin(), undo.end());

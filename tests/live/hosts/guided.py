@@ -135,7 +135,7 @@ class Scenes:
         cut = self.site.hosts['database'].run(f"""cd /var/backups/mattermost/*/; sha256sum -c --quiet SHA256SUMS
             rm -r "$PWD"; cd /usr/local/bin
             printf '#!/bin/sh\\n/usr/bin/pg_dump "$@" | head -c -20' >pg_dump; chmod a+rx pg_dump
-            sudo() {{ "$@"; }}
+            sudo() {{ PATH=/usr/local/bin:$PATH "$@"; }}
             ({begin}\n{dump}\n) 2>&1 || ls /var/backups/mattermost""")
         self.assertRegex(cut, '^pg_restore: error: .*end of file$')
 

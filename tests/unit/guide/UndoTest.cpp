@@ -135,6 +135,29 @@ TEST_P(UndoTest, LeadsBackFromEveryMomentWithoutHarm)
     EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Completed);
 }
 
+TEST(Undo, OfASettingInTheDatabaseRestartsNodesThatWereNotReached)
+{
+    const auto undoneAfterTheChange = [](const QString &strategy) {
+        RolloutBench bench(2);
+        ProcedureRequest request = bench.plan(u"config-change"_s, strategy).request;
+        request.isConfigInDatabase = true;
+        bench.start(ProcedureBook::builtIn(u"mattermost"_s).value().plan(bench.cluster.bench.file, request).value());
+        for (int i = 0; i < 20 && bench.rollout->remainingUndo().size() + bench.rollout->state().step < 2; ++i) {
+            bench.act();
+            bench.look();
+        }
+        QStringList ids;
+        for (const ProcedureStep *step : bench.rollout->remainingUndo())
+            ids << step->id;
+        return ids.join(u' ').toStdString();
+    };
+    EXPECT_EQ(undoneAfterTheChange(u"reload-in-database"_s), "set-config");
+    EXPECT_EQ(undoneAfterTheChange(u"restart-in-database"_s),
+              "set-config app2.undrain app2.start-again app2.stop app2.drain "
+              "app1.undrain app1.start-again app1.stop app1.drain");
+    EXPECT_EQ(undoneAfterTheChange(u"interruption-in-database"_s), "all.stop-all");
+}
+
 /// What is only over once it was seen in the cluster has to be done there, or the rehearsal waits for ever.
 TEST_P(UndoTest, EveryStepThatIsWatchedCanBeRehearsed)
 {
