@@ -20968,6 +20968,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
         <translation>Sicherstellen, dass Mattermost gestoppt ist, damit es beim nächsten Start diese Datei liest.</translation>
     </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>Ein voller Datenträger könnte den Server oder seine Datenbank zum Stillstand bringen.</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>Prüfen, ob in {backupFolder} Platz ist</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

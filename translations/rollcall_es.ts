@@ -20968,6 +20968,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
         <translation>Asegurarse de que Mattermost está detenido, para que lea este archivo en el próximo arranque.</translation>
     </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>Un disco lleno podría detener el servidor o su base de datos.</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>Comprobar que hay espacio en {backupFolder}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

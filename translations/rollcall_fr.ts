@@ -20968,6 +20968,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
         <translation>S’assurer que Mattermost est arrêté, afin qu’il lise ce fichier au prochain démarrage.</translation>
     </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>Un disque plein pourrait arrêter le serveur ou sa base.</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>Vérifier qu’il y a de la place dans {backupFolder}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

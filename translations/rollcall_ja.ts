@@ -20733,6 +20733,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Make sure that Mattermost is stopped, so that its next start reads this file.</source>
         <translation>次回の起動時にこのファイルが読み込まれるよう、Mattermost が停止していることを確認します。</translation>
     </message>
+    <message>
+        <source>A full disk could stop the server or its database.</source>
+        <translation>ディスクが満杯になると、サーバーやデータベースが停止するおそれがあります。</translation>
+    </message>
+    <message>
+        <source>Check that there is room in {backupFolder}</source>
+        <translation>{backupFolder} の空き容量を確認</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

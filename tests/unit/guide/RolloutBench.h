@@ -159,7 +159,7 @@ public:
         case ProofKind::RestoredUploads:
             return u"named=2\nstored=2\nmissing=0\nnewestMissing=0\nlost=0\n"_s;
         case ProofKind::DatabaseCopy:
-            return u"postgresql="_s + gate.expected;
+            return u"tables=112\nrows=1376\nroles=2\nextensions=3\npostgresql="_s + gate.expected;
         case ProofKind::Connection:
             return u"connections=5\nwritten=yes\n"_s;
         case ProofKind::Output:
@@ -197,7 +197,7 @@ public:
             all([](Node &node) { node.isRunning = false; });
         else if (step == "replace"_L1)
             all([](Node &node) { node.installed = u"10.12.0"_s; });
-        else if (step == "start"_L1 || step == "start-again"_L1 || step == "start-new"_L1)
+        else if (step == "start"_L1 || step == "start-again"_L1 || step == "start-new"_L1 || step == "start-on-copy"_L1)
             all([this](Node &node) { cluster.start(node); });
         else if (step == "restart-kept"_L1)
             all([this](Node &node) {

@@ -138,6 +138,16 @@ void progress(const MakeStage &make)
     guide.take(u"guide-soak"_s);
     guide.cluster.runTo();
     guide.take(u"guide-report"_s);
+
+    GuideStage data(make, 1);
+    ProcedureRequest request{.procedure = u"upgrade-database"_s};
+    request.values = {{u"stamp"_s, u"20270105T120000Z"_s}, {u"pgFrom"_s, u"13"_s}, {u"pgTo"_s, u"17"_s}};
+    const Result<ProcedurePlan> plan =
+        ProcedureBook::builtIn(u"mattermost"_s).value().plan(data.cluster.bench.cluster.bench.file, request);
+    EXPECT_TRUE(data.cluster.guide->start(data.cluster.key, plan.value(), 30s));
+    data.show();
+    data.cluster.runTo();
+    data.take(u"guide-report-compared"_s);
 }
 
 void troubles(const MakeStage &make)
