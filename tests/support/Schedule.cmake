@@ -17,8 +17,9 @@ set(live_board_large "BundledBoard.ShowsEveryFault*:OtherProducts/EveryButton.*"
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(live_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")
-# It waits for minutes, so it is divided among this many processes.
+# These take minutes, so each is divided among this many processes.
 set(live_commands_shards 4)
+set(live_guide_shards 4)
 # A test that computes takes a core: all of these parts, and these tests of other parts.
 set(computing_parts quick sanitized large)
 set(computing fuzz_replay live_board live_faults live_longwatch live_released live_users packages)
