@@ -103,6 +103,19 @@ std::vector<HostScript> scriptsByHost(std::span<const ProcedureCommand> commands
     return scripts;
 }
 
+/// A script that several hosts run one after the other stands once.
+std::vector<ProcedureCommand> withHostsJoined(const std::vector<ProcedureCommand> &commands)
+{
+    std::vector<ProcedureCommand> joined;
+    for (const ProcedureCommand &command : commands) {
+        if (!joined.empty() && joined.back().run == command.run && isWholeScript(command.run))
+            joined.back().host += u", "_s + command.host;
+        else
+            joined.push_back(command);
+    }
+    return joined;
+}
+
 } // namespace
 
 std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
@@ -131,7 +144,7 @@ QStringList commandLines(const std::vector<ProcedureCommand> &commands)
     constexpr qsizetype LongCommand = 200;
     QStringList lines;
     GuideText title;
-    for (const ProcedureCommand &command : commands) {
+    for (const ProcedureCommand &command : withHostsJoined(commands)) {
         if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
             lines.append(u"# "_s + title.english());
         const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand && !isWholeScript(command.run);

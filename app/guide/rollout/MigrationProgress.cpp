@@ -115,7 +115,7 @@ MigrationLock migrationLockOf(const ClusterState &cluster)
 
 std::optional<bool> hasDatabaseMigrated(const RolloutState &state, const ClusterState &cluster)
 {
-    const TargetState *primary = primaryOf(cluster);
+    const TargetState *primary = cluster.file ? primaryOf(cluster) : nullptr; // an abort may come before any look
     const QString now = primary ? primary->facts.database->value.migration : QString();
     const QString before = state.before.empty() ? QString() : state.before.begin()->second.lastMigration;
     if (now.isEmpty() || before.isEmpty())
