@@ -39,7 +39,7 @@ row() { # of a folder: item, time, need, detail, path
   printf '%s|%s|%s|%s|%s\n' "$@"
 }
 named_folders() { # under the names that only Rollcall makes
-  names="mattermost-$time(\\.part)?|\\.rollcall-(before|restored)-$time(\\.part)?"
+  names="mattermost-$time(\\.part|\\.~[0-9]+~)?|\\.rollcall-(before|restored)-$time(\\.part)?"
   names="$names|rollcall-[0-9.]{5,20}-to-[0-9.]{5,20}(\\.old(\\.~[0-9]+~)?)?"
   { own_folders; echo /var/backups/mattermost
     { readlink "$site/.rollcall-backup" || true; recorded 'backup|program|files' | cut -c 18-; } |

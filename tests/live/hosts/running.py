@@ -95,7 +95,8 @@ class Scenes:
         self.assertEqual(len(runs), sum(len(step.get('commands', [])) for step in steps.values()))
         shown = re.sub(r'\n +> +', ' ', re.sub(r"'\\\n +> '", '', guide.shown))
         for run in runs:
-            self.assertIn(f"$ {steps[run['step']]['commands'][run['command']]['run']}\n", shown)
+            command = re.sub(r'\n *', ' ', steps[run['step']]['commands'][run['command']]['run'])
+            self.assertIn(f'$ {command}\n', shown)
         progress = guide.text[len(guide.shown):].partition('complete\n')[0].splitlines()
         self.assertEqual(len(progress), len(steps) + 3, progress)
         print(f'{len(runs)} commands, {len(self.user.results)} requests', end=' ', flush=True)
@@ -135,7 +136,7 @@ class Scenes:
         node = self.site.hosts['node1']
         node.hold()
         first = self.run_it('restart', '--soak', '1s', '--journal', self.journal)
-        self.assertIn('it locks each host', first.shown)
+        self.assertIn('stays locked to other runs', first.shown)
         wait_for(node.is_busy, 'the stop')
         node.power_off()
         node.boot()

@@ -6,8 +6,6 @@ backup='{backup}'
 stamp='{stamp}'
 version='{version}'
 set -eu
-. ./fail.sh
-[ ! -e "$backup" ] || fail "$backup exists already."
 rm -rf "$backup.part"
 [ -d "${backup%/*}/" ] || install -d -m 755 "${backup%/*}"
 umask 077
