@@ -123,7 +123,8 @@ class Scenes:
         self.assertEqual(re.findall(r'\| (node.*MM_.*)', guide.text),
                          ['node2: /etc/chat.env:2:MM_SQLSETTINGS_MAXOPENCONNS'])
         self.assertNotIn('-secret', guide.text)
-        self.assertEqual([len(self.site.hosts[name].jobs()) for name in self.site.nodes], [2, 4, 2])
+        # A copied file is followed by a second stop, in case the server has started meanwhile.
+        self.assertEqual([len(self.site.hosts[name].jobs()) for name in self.site.nodes], [2, 6, 3])
         self.assert_pools(200)
         self.assert_nothing_lost()
 
