@@ -190,7 +190,8 @@ TEST_F(CommandsTest, ASecondAttemptReplacesNoBackup)
     write(u"fails"_s, {});
     backUp(u"3"_s, "failing");
     EXPECT_EQ(run(u"cat backups/*/database.dump | sort"_s), u"new schema\nold schema\ntry schema\n"_s);
-    EXPECT_EQ(run(u"for a in backups/*-[12]/config.tar; do tar -xOf $a ./config.json | head -c 3; done"_s), u"oldtry"_s);
+    EXPECT_EQ(run(u"for a in backups/*-[12]/config.tar; do tar -xOf $a ./config.json | head -c 3; done"_s),
+              u"oldtry"_s);
     EXPECT_EQ(run(u"cd backups/mattermost-1 && sha256sum -c --quiet SHA256SUMS && echo *"_s),
               u"SHA256SUMS client-plugins.tar config.tar database.dump manifest plugins.tar\n"_s);
     EXPECT_FALSE(QFileInfo(path(u"opt/matter most/.rollcall-backup"_s)).isSymLink()) << "it is no full backup";

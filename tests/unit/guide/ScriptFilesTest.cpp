@@ -52,7 +52,10 @@ TEST(ScriptFiles, PastedTogetherTheyStopAtTheFirstFailure)
                                                       [&](const QString &) { return bench.path(folder); })};
     };
     bench.m_mayFail = true;
-    bench.run(scriptsOf({begin(u"new"_s), {u"a"_s, u"touch one"_s}, begin(u"one/below a file"_s), {u"a"_s, u"touch two"_s}})[0].run);
+    bench.run(
+        scriptsOf(
+            {begin(u"new"_s), {u"a"_s, u"touch one"_s}, begin(u"one/below a file"_s), {u"a"_s, u"touch two"_s}})[0]
+            .run);
     EXPECT_EQ(bench.run(u"ls -d one two *.part 2>/dev/null"_s), u"new.part\none\n"_s);
 
     const QString whole = begin(u"cut"_s).run;
