@@ -64,6 +64,7 @@ struct HttpRequest
     bool freshConnection = false;             ///< neither reuse nor keep a connection
     /// Sends `body` as a mail to an `smtp://` or `smtps://` URL. With `tls`, encryption is required.
     std::shared_ptr<const MailEnvelope> mail = {};
+    bool isConfidential = false; ///< the URL or the body holds a secret
 };
 
 class HttpClient;
