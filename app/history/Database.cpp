@@ -11,6 +11,7 @@
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QStorageInfo>
+#include <QUrl>
 #include <QUuid>
 #include <QVariant>
 
@@ -148,6 +149,15 @@ void Database::revokeLock(const QString &path)
     QFile::remove(lockOfDatabase(path));
 }
 
+QString Database::uriForReading(const QString &path)
+{
+    // Even a reader makes the write-ahead log beside the file. Without that log nobody is writing, so it needs none.
+    const QFileInfo file(QFileInfo(path).canonicalFilePath());
+    const bool isFrozen = !QFileInfo(file.path()).isWritable() && !QFile::exists(file.filePath() + u"-wal"_s);
+    return QString::fromLatin1(QUrl::fromLocalFile(file.filePath()).toEncoded()) +
+           (isFrozen ? u"?mode=ro&immutable=1"_s : u"?mode=ro"_s);
+}
+
 QString Database::setAside(const QString &path, const QString &label)
 {
     for (int i = 1; i < 100; ++i) {
@@ -216,9 +226,9 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
         QSqlDatabase connection = QSqlDatabase::addDatabase(u"QSQLITE"_s, name);
         if (!hasDriver || !connection.isValid())
             return fault(path, u"the SQLite driver of Qt is missing (package libqt6sql6-sqlite)"_s);
-        connection.setDatabaseName(path);
+        connection.setDatabaseName(writes ? path : uriForReading(path));
         connection.setConnectOptions(writes ? u"QSQLITE_BUSY_TIMEOUT=2000;QSQLITE_OPEN_URI"_s
-                                            : u"QSQLITE_BUSY_TIMEOUT=2000;QSQLITE_OPEN_READONLY"_s);
+                                            : u"QSQLITE_BUSY_TIMEOUT=2000;QSQLITE_OPEN_URI;QSQLITE_OPEN_READONLY"_s);
         database->m_connection = connection;
         QSqlError error;
         std::optional<int> version;

@@ -82,6 +82,8 @@ public:
     const QString &path() const { return m_path; }
     /// The new path of the damaged file that this one replaces; empty if there was none.
     const QString &setAsideAs() const { return m_setAsideAs; }
+    /// The URI by which SQLite reads the file, also in a folder that cannot be written.
+    static QString uriForReading(const QString &path);
     /// Renames a file so that nothing in it is lost, and returns its new path; empty if that failed.
     /// The file must not be open.
     static QString setAside(const QString &path, const QString &label = QStringLiteral("damaged"));

@@ -9,7 +9,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QSqlQuery>
-#include <QUrl>
 
 namespace rollcall {
 
@@ -85,10 +84,9 @@ Result<void> RecordingExport::write(const QString &part, qint64 from, qint64 to,
     if (!made || !made.value()->canWrite())
         return unwritable(made ? made.value()->detail() : made.error().message);
     QSqlQuery query(made.value()->connection());
-    const QByteArray recording = QUrl::fromLocalFile(QFileInfo(m_recording).absoluteFilePath()).toEncoded();
     // Leaves a single file, which can also be read from a read-only medium.
     if (!run(query, u"PRAGMA main.journal_mode = DELETE"_s) ||
-        !run(query, u"ATTACH ? AS rec"_s, {QString::fromLatin1(recording + "?mode=ro")}))
+        !run(query, u"ATTACH ? AS rec"_s, {Database::uriForReading(m_recording)}))
         return unwritable(m_error.text());
     Result<void> result = copyEntries(query, from, to, progress);
     query.exec(u"DETACH rec"_s);
