@@ -117,10 +117,13 @@ AlertSilences MaintenanceCommand::endWindows(const QDateTime &now)
 
 void MaintenanceCommand::act()
 {
-    // The next watch would bring these along, even if every address in the cluster file has changed.
+    // The next watch would bring these along.
     if (const QString history = historyOf(m_invocation.file, *m_file); !history.isEmpty()) {
-        if (const auto stored = storedhistory::maintenance(history))
-            m_plans.add({stored.value()});
+        if (const auto stored = storedhistory::maintenance(history)) {
+            AlertSilences kept{stored.value()};
+            kept.bindTo(*m_file, m_clock.utc());
+            m_plans.add(kept);
+        }
     }
     AlertSilences news;
     std::ranges::copy_if(m_plans.silences().maintenance, std::back_inserter(m_shown),

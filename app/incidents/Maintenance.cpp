@@ -78,6 +78,13 @@ QJsonObject toJson(const MaintenanceWindow &window)
             {u"repeat"_s, repeatNames().at(static_cast<int>(window.repeat))}};
 }
 
+QJsonObject toStoredJson(const MaintenanceWindow &window)
+{
+    QJsonObject json = toJson(window);
+    json.insert(u"servers", QJsonArray::fromStringList(window.servers));
+    return json;
+}
+
 std::optional<MaintenanceWindow> maintenanceFrom(const QJsonObject &json)
 {
     MaintenanceWindow window;
@@ -88,6 +95,7 @@ std::optional<MaintenanceWindow> maintenanceFrom(const QJsonObject &json)
     window.zone = json.value(u"zone"_s).toString().toLatin1();
     for (const auto target : json.value(u"targets"_s).toArray())
         window.targets.append(target.toString());
+    window.servers = json.value(u"servers"_s).toVariant().toStringList();
     window.from = QDateTime::fromString(json.value(u"from"_s).toString(), Qt::ISODateWithMs);
     window.to = QDateTime::fromString(json.value(u"to"_s).toString(), Qt::ISODateWithMs);
     const auto repeat = repeatNames().indexOf(json.value(u"repeat"_s).toString());

@@ -25,6 +25,8 @@ struct MaintenanceWindow
     QString notice = {};          ///< for users; the reason is not
     QString by = {};
     QByteArray zone = {}; ///< of that local time; empty: this computer's
+    /// Digests of the addresses of the cluster that it was planned for, sorted. Empty until it is first shared.
+    QStringList servers = {};
 
     /// Whether it covers a target at that moment. An empty name asks for the cluster as a whole, which a window for
     /// single nodes does not cover.
@@ -43,6 +45,8 @@ bool isMaintained(const std::vector<MaintenanceWindow> &windows, const QStringLi
                   const QDateTime &since, std::chrono::milliseconds interval);
 
 QJsonObject toJson(const MaintenanceWindow &window);
+/// The same with `servers`, which is not for output.
+QJsonObject toStoredJson(const MaintenanceWindow &window);
 std::optional<MaintenanceWindow> maintenanceFrom(const QJsonObject &json);
 
 } // namespace rollcall

@@ -3,6 +3,8 @@
 #include "alerts/sharing/AlertSilences.h"
 
 #include "alerts/AlertFiles.h"
+#include "cluster/ClusterDigest.h"
+#include "cluster/ClusterFile.h"
 #include "diagnosis/ProblemFaults.h"
 #include "health/catalogue/Entry.h"
 #include "incidents/IncidentJson.h"
@@ -48,7 +50,25 @@ std::optional<Incident> briefly(Incident incident)
     return incidentFrom(toJson(incident));
 }
 
+void addServers(MaintenanceWindow &window, const QStringList &servers)
+{
+    (window.servers += servers).sort();
+    window.servers.removeDuplicates();
+}
+
 } // namespace
+
+QStringList serverDigestsOf(const ClusterFile &file)
+{
+    if (const auto &pods = file.kubernetes)
+        return {nameDigest({pods->context, pods->space})};
+    QStringList digests;
+    for (const Node &node : file.nodes) // private addresses repeat behind different jump hosts
+        digests << nameDigest({file.jumpHost, node.url.authority(), node.connectTo});
+    if (!file.publicUrl.isEmpty())
+        digests << nameDigest({file.publicUrl.host(), QString::number(file.publicUrl.port())});
+    return digests;
+}
 
 std::optional<Acknowledgement> AlertSilences::acknowledgementOf(const Incident &incident) const
 {
@@ -69,10 +89,14 @@ bool AlertSilences::merge(const AlertSilences &other, const QDateTime &now)
     removed.removeDuplicates();
     for (const MaintenanceWindow &window : other.maintenance) {
         const auto own = std::ranges::find(maintenance, window.id, &MaintenanceWindow::id);
-        if (own == maintenance.end())
+        if (own == maintenance.end()) {
             maintenance.push_back(window);
-        else if (std::tie(window.from, own->to, window.zone) > std::tie(own->from, window.to, own->zone))
+            continue;
+        }
+        const QStringList servers = own->servers + window.servers;
+        if (std::tie(window.from, own->to, window.zone) > std::tie(own->from, window.to, own->zone))
             *own = window;
+        addServers(*own, servers);
     }
     std::erase_if(maintenance,
                   [&](const MaintenanceWindow &each) { return removed.contains(each.id) || !each.next(oldest); });
@@ -96,11 +120,34 @@ bool AlertSilences::merge(const AlertSilences &other, const QDateTime &now)
     return *this != before;
 }
 
+bool AlertSilences::bindTo(const ClusterFile &file, const QDateTime &now)
+{
+    if (maintenance.empty())
+        return false;
+    const QStringList servers = serverDigestsOf(file);
+    AlertSilences changes;
+    for (MaintenanceWindow window : maintenance) {
+        const auto span = window.next(now);
+        if (!span)
+            continue;
+        if (window.servers.isEmpty() || std::ranges::find_first_of(window.servers, servers) != window.servers.end()) {
+            addServers(window, servers);
+            changes.maintenance.push_back(window);
+            continue;
+        }
+        if (span->first <= now)
+            changes.maintenance.push_back(endedEarly(window, now).back());
+        if (now < span->first || window.repeat != MaintenanceWindow::Repeat::Once)
+            changes.removed << window.id;
+    }
+    return merge(changes, now);
+}
+
 QJsonObject AlertSilences::stored() const
 {
     QJsonArray windows;
     for (const MaintenanceWindow &window : maintenance)
-        windows.append(toJson(window));
+        windows.append(toStoredJson(window));
     QJsonArray incidents;
     for (const Incident &incident : acknowledged)
         incidents.append(toJson(incident));
@@ -120,6 +167,15 @@ AlertSilences AlertSilences::from(const QJsonObject &json)
         if (const auto incident = incidentFrom(each.toObject()))
             silences.acknowledged.push_back(*incident);
     }
+    return silences;
+}
+
+AlertSilences AlertSilences::fromPeer(const QJsonObject &json, const ClusterFile &file)
+{
+    AlertSilences silences = from(json);
+    const QStringList servers = serverDigestsOf(file);
+    for (MaintenanceWindow &window : silences.maintenance)
+        addServers(window, servers);
     return silences;
 }
 

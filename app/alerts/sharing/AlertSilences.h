@@ -9,6 +9,11 @@
 
 namespace rollcall {
 
+class ClusterFile;
+
+/// Digests of the addresses by which a cluster is recognised after an edit of its file.
+QStringList serverDigestsOf(const ClusterFile &file);
+
 /// What people have silenced. Copies can be merged in any order and without comparing clocks, because nothing is ever
 /// taken back: a window only shrinks or is removed, and an acknowledgement is only outdated by another.
 struct AlertSilences
@@ -21,9 +26,14 @@ struct AlertSilences
     std::optional<Acknowledgement> acknowledgementOf(const Incident &incident) const;
     /// Also forgets what has been over for 90 days. Returns whether anything changed.
     bool merge(const AlertSilences &other, const QDateTime &now);
+    /// Ends the windows that have none of the file's servers, and adds those servers to the others. Returns whether
+    /// anything changed.
+    bool bindTo(const ClusterFile &file, const QDateTime &now);
 
     QJsonObject stored() const;
     static AlertSilences from(const QJsonObject &json);
+    /// Those of another computer, which may know the servers of `file` by other addresses.
+    static AlertSilences fromPeer(const QJsonObject &json, const ClusterFile &file);
     bool operator==(const AlertSilences &) const = default;
 };
 

@@ -32,6 +32,8 @@ void PlanDesk::keep(const ClusterFile &file, AlertSilences news, const QDateTime
     const bool hasChannels = !channelsOf(file).empty();
     news.merge(bridge.read(alertFolder, clusterPath, file), now);
     silences.visit(folderOf(file), news, hasChannels, now);
+    if (AlertSilences bound = silences.content; bound.bindTo(file, now))
+        silences.visit(folderOf(file), bound, hasChannels, now);
     bridge.write(silences.content, clusterDigest(file), hasChannels, hasNews, now);
 }
 
@@ -82,7 +84,7 @@ Result<QJsonObject> PlanDesk::answerTo(const QJsonObject &theirs, const ClusterF
         return answer;
 
     const bool isNews = std::exchange(message, theirs).value(u"silences") != theirs[u"silences"];
-    keep(file, isNews ? AlertSilences::from(theirs[u"silences"].toObject()) : AlertSilences(), now);
+    keep(file, isNews ? AlertSilences::fromPeer(theirs[u"silences"].toObject(), file) : AlertSilences(), now);
     const Result<void> stored = SharedWork::from(theirs[u"work"].toObject()).store(file, workFolder, from, now);
     SharedWork work = SharedWork::own(file, workFolder, now);
     work.add(SharedWork::told(file, workFolder, now, from));

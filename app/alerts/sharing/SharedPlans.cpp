@@ -64,7 +64,7 @@ void SharedPlans::connectRecorder()
         const QJsonObject &answer = m_link->answer();
         m_isOutdated = true;
         m_served = answer[u"channels"].toObject(m_served);
-        m_news.merge(AlertSilences::from(answer[u"silences"].toObject()), m_clock.utc());
+        m_news.merge(AlertSilences::fromPeer(answer[u"silences"].toObject(), *m_file), m_clock.utc());
     });
 }
 

@@ -4,7 +4,6 @@
 
 #include "alerts/AlertFiles.h"
 #include "cluster/ClusterDigest.h"
-#include "cluster/ClusterFile.h"
 #include "platform/FileLock.h"
 
 #include <QDir>
@@ -14,21 +13,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace rollcall {
-namespace {
-
-QStringList serverDigestsOf(const ClusterFile &file)
-{
-    if (const auto &pods = file.kubernetes)
-        return {nameDigest({pods->context, pods->space})};
-    QStringList digests;
-    for (const Node &node : file.nodes) // private addresses repeat behind different jump hosts
-        digests << nameDigest({file.jumpHost, node.url.authority(), node.connectTo});
-    if (!file.publicUrl.isEmpty())
-        digests << nameDigest({file.publicUrl.host(), QString::number(file.publicUrl.port())});
-    return digests;
-}
-
-} // namespace
 
 AlertSilences SilenceBridge::read(const QString &alertFolder, const QString &clusterPath, const ClusterFile &file)
 {

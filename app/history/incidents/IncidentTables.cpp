@@ -80,7 +80,7 @@ bool insert(QSqlQuery &query, const UptimeSpan &span)
 
 bool insert(QSqlQuery &query, const MaintenanceWindow &window)
 {
-    return insertRow(query, u"maintenance"_s, {window.id}, toJson(window));
+    return insertRow(query, u"maintenance"_s, {window.id}, toStoredJson(window));
 }
 
 } // namespace rollcall::incidenttables

@@ -69,6 +69,29 @@ TEST_F(Maintenance, DoesNotPassToAnotherClusterAtTheSamePath)
     EXPECT_EQ(run({}), "0 No maintenance is planned.\n");
 }
 
+TEST_F(Maintenance, EndsWhenNoneOfItsServersRemains)
+{
+    const QDateTime now = time.clock.utc();
+    // As an earlier release stored them, without their servers.
+    const AlertSilences planned{{{u"1"_s, u"running"_s, {}, now, now.addDays(1)},
+                                 {u"2"_s, u"planned"_s, {}, now.addDays(2), now.addDays(3)},
+                                 {u"3"_s, u"daily"_s, {}, now, now.addSecs(3600), MaintenanceWindow::Repeat::Daily}}};
+    watch.visit(watched, planned, {}, now);
+    const AlertSilences history = AlertSilences::from(watch.silences.content.stored());
+    const auto countAfter = [&](PlanDesk &desk, const ClusterFile &file, const AlertSilences &news) {
+        desk.visit(file, news, {}, now.addSecs(60));
+        return std::ranges::count_if(desk.silences.content.maintenance, [&now](const MaintenanceWindow &each) {
+            return each.next(now.addSecs(61)).has_value();
+        });
+    };
+    EXPECT_EQ(countAfter(watch, edit("renamed", "https://talk.example"), {}), 3);
+    EXPECT_EQ(countAfter(watch, edit("renamed", "https://talk.example", "10.0.0.2"), {}), 3);
+    EXPECT_EQ(countAfter(watch, edit("other", "https://other.example", "10.9.9.9"), {}), 0) << "in an open window";
+
+    PlanDesk next{.workFolder = folder.path(), .clusterPath = path};
+    EXPECT_EQ(countAfter(next, edit("third", "https://third.example", "10.8.8.8"), history), 0);
+}
+
 TEST_F(Maintenance, EndsAlthoughTheClockWasSetBack)
 {
     const QDateTime later = time.clock.utc().addSecs(120);
