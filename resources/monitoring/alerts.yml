@@ -6,7 +6,7 @@ groups:
     rules:
       # No delay: Rollcall has already retried, and reports a problem only once it is stable.
       - alert: RollcallCritical
-        expr: rollcall_problem{severity="critical"}
+        expr: rollcall_problem{severity="critical"} unless on (instance, id) rollcall_problem_maintenance == 1
         labels:
           severity: critical
         annotations: &problem
@@ -23,13 +23,14 @@ groups:
         expr: >-
           rollcall_problem{severity="warning"} and on (instance, id)
           count_over_time(max by (instance, id) (rollcall_problem)[5m:30s]) >= 10
+          unless on (instance, id) rollcall_problem_maintenance == 1
         labels:
           severity: warning
         annotations: *problem
 
       # The remaining alerts say that the silence of those above means nothing.
       - alert: RollcallOffline
-        expr: rollcall_offline == 1
+        expr: rollcall_offline == 1 unless on (instance) rollcall_maintenance == 1
         for: 2m
         labels:
           severity: critical
@@ -38,7 +39,9 @@ groups:
           description: Check the network, VPN or jump host between them.
 
       - alert: RollcallStateUnknown
-        expr: rollcall_cluster_state{state="unknown"} == 1 unless ignoring (state) rollcall_offline == 1
+        expr: >-
+          rollcall_cluster_state{state="unknown"} == 1 unless ignoring (state) rollcall_offline == 1
+          unless on (instance) rollcall_maintenance == 1
         for: 10m
         labels:
           severity: warning

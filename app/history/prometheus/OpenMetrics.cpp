@@ -4,6 +4,7 @@
 
 #include "base/PlainText.h"
 #include "diagnosis/Diagnosis.h"
+#include "diagnosis/ProblemFaults.h"
 #include "health/activities/ActivityStates.h"
 #include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
@@ -129,7 +130,7 @@ void addActivity(Exposition &out, const ActivityState &activity)
         out.add("activity_mean_seconds", "The mean time of the latest attempts.", labels, *activity.meanMs / 1000);
 }
 
-void addProblems(Exposition &out, const ClusterState &state)
+void addProblems(Exposition &out, const ClusterState &state, const std::vector<MaintenanceWindow> &windows)
 {
     constexpr qsizetype MostNames = 10;
     const DiagnosisPtr diagnosis = diagnosisOf(state);
@@ -144,12 +145,19 @@ void addProblems(Exposition &out, const ClusterState &state)
                  {"node", blamed.mid(0, MostNames).join(u',')},
                  {"subject", subjectOf(problem.cause())}},
                 1);
+        const Finding lead = leadOf(problem);
+        QStringList targets;
+        for (const TargetId id : lead.targets)
+            targets.append(state.file->targetName(id));
+        out.add("problem_maintenance", "Whether a maintenance window covers a problem.", {{"id", problem.id}},
+                isMaintained(windows, targets, state.utc, lead.since, state.file->interval));
     }
 }
 
 } // namespace
 
-QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> &incidents)
+QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> &incidents,
+                         const std::vector<MaintenanceWindow> &windows)
 {
     const ClusterState &told = stableOf(state);
     Exposition out(state.file->name);
@@ -158,6 +166,8 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
         {{"group", state.file->group}, {"product", state.file->product}, {"version", QStringLiteral(ROLLCALL_VERSION)}},
         1);
     out.add("offline", "Whether Rollcall itself is cut off from the cluster.", {}, told.isOffline);
+    out.add("maintenance", "Whether a maintenance window covers the whole cluster.", {},
+            isMaintained(windows, {}, state.utc));
     out.addState("cluster_state", "1 for the current state of the cluster.", {},
                  state.isFirstSweep ? State::Unknown : told.state);
     for (const TargetStatePtr &target : told.targets) {
@@ -180,7 +190,7 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
                      {"planned", flag(finding.isPlanned)}},
                     1);
     }
-    addProblems(out, told);
+    addProblems(out, told, windows);
     for (const ActivityState &activity : activitiesOf(state))
         addActivity(out, activity);
     out.add("open_incidents", "Open incidents that no other incident explains.", {},

@@ -63,6 +63,33 @@ tests:
     promql_expr_test:
       - {expr: ALERTS, eval_time: 30m}
 
+  - name: maintenance silences what it covers, until it ends
+    interval: 1m
+    input_series:
+      - {series: 'rollcall_problem{instance="one",id="p",severity="critical"}', values: 1x30}
+      - {series: 'rollcall_problem_maintenance{instance="one",id="p"}', values: 1x20 0x9}
+      - {series: 'rollcall_problem{instance="one",id="q",severity="warning"}', values: 1x30}
+      - {series: 'rollcall_problem_maintenance{instance="one",id="q"}', values: 1x20 0x9}
+      - {series: 'rollcall_problem{instance="other",id="p",severity="critical"}', values: 1x30}
+      - {series: 'rollcall_problem_maintenance{instance="other",id="p"}', values: 0x30}
+      - {series: 'rollcall_offline{instance="cut"}', values: 1x30}
+      - {series: 'rollcall_maintenance{instance="cut"}', values: 1x20 0x9}
+      - {series: 'rollcall_cluster_state{instance="blind",state="unknown"}', values: 1x30}
+      - {series: 'rollcall_maintenance{instance="blind"}', values: 1x30}
+      - {series: 'up{job="rollcall"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS)
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="RollcallCritical",instance="other"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS)
+        eval_time: 21m
+        exp_samples:
+          - {labels: '{alertname="RollcallCritical",instance="other"}', value: 1}
+          - {labels: '{alertname="RollcallCritical",instance="one"}', value: 1}
+          - {labels: '{alertname="RollcallWarning",instance="one"}', value: 1}
+          - {labels: '{alertname="RollcallOffline",instance="cut"}', value: 1}
+
   - name: each kind of blindness gives one alert
     interval: 1m
     input_series:
