@@ -17,8 +17,6 @@ namespace {
 /// Later evidence revises spans and harms for some minutes.
 constexpr qint64 SettlesAfter = 1'200'000;
 constexpr qint64 SettleEvery = 300'000;
-/// A window may fill gaps in the past from a recorder.
-constexpr qint64 CheckPastEvery = 3'600'000;
 
 /// A window beside this watch stores the same incident under another key.
 Incident *twinAmong(std::span<Incident> known, const Incident &other)
@@ -108,11 +106,10 @@ Result<void> StatusPast::complete(StatusPage &page, const QString &folder)
 
 Result<void> StatusPast::read(const QString &folder, qint64 now, std::vector<UptimeSpan> &spans)
 {
-    if (std::abs(now - m_checkedAt) >= CheckPastEvery) {
-        const qint64 mark = storedhistory::fillMark(folder);
-        m_readsAll |= std::exchange(m_fillMark, mark) != mark || now < m_checkedAt;
-        m_checkedAt = now;
-    }
+    // A window may fill gaps in the past from a recorder, and the clock may be set back.
+    const qint64 mark = storedhistory::fillMark(folder);
+    m_readsAll |= std::exchange(m_fillMark, mark) != mark;
+    m_readsAll |= std::exchange(m_checkedAt, now) > now + SettleEvery;
     const bool readsAll = std::exchange(m_readsAll, false);
     const qint64 from = readsAll ? now - StatusPage::Past.count() : std::min(m_settledUntil, now - SettlesAfter);
     const auto watched = storedhistory::watched(folder, from, now);

@@ -238,7 +238,6 @@ TEST_F(StoredPast, APageThatKeepsItsPastEqualsOneThatReadsIt)
     const Job job = store.markFetched(u"recorder"_s, {gap, gap + Hour}, {{gap, gap + Hour}},
                                       [&isFilled](bool isDone) { isFilled = isDone; });
     ASSERT_TRUE(test::waitFor([&isFilled] { return isFilled; }));
-    maker.clock().sleep(1h);
     StatusPast fresh;
     EXPECT_EQ(html(kept, folder.path()), html(fresh, folder.path())) << "after a gap was filled";
 }
