@@ -21,6 +21,7 @@ struct Kept
     std::mutex mutex;
     std::deque<QByteArray> lines;
     QtMessageHandler before = nullptr;
+    std::function<void(const QByteArray &)> print;
 };
 
 /// Never destroyed, because other threads may still write while the program ends.
@@ -52,15 +53,21 @@ void take(QtMsgType type, const QMessageLogContext &context, const QString &mess
     const QByteArray line = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toLatin1() + ' ' +
                             nameOf(type) + ' ' + (context.category ? context.category : "default") + ": " +
                             message.toUtf8().left(LongestLine).replace('\n', ' ');
+    std::function<void(const QByteArray &)> print;
     {
         const std::lock_guard lock(kept().mutex);
+        print = kept().print;
         kept().lines.push_back(line);
         if (kept().lines.size() > MostLines)
             kept().lines.pop_front();
     }
     // When the peer hangs up, Qt's SOCKS client closes its inner socket before it tells the outer one. A WebSocket that
     // answers a close frame in between causes this warning, which is harmless and cannot be avoided from outside.
-    if (kept().before && message != "QIODevice::write (QTcpSocket): device not open"_L1)
+    if (message == "QIODevice::write (QTcpSocket): device not open"_L1)
+        return;
+    if (print && type != QtFatalMsg)
+        print(qFormatLogMessage(type, context, message).toUtf8() + '\n');
+    else if (kept().before)
         kept().before(type, context, message);
 }
 
@@ -69,6 +76,12 @@ void take(QtMsgType type, const QMessageLogContext &context, const QString &mess
 void keep()
 {
     kept().before = qInstallMessageHandler(&take);
+}
+
+void printWith(std::function<void(const QByteArray &)> print)
+{
+    const std::lock_guard lock(kept().mutex);
+    kept().print = std::move(print);
 }
 
 QByteArray text()

@@ -3,8 +3,8 @@
 #include "commands/AuditCommand.h"
 
 #include "base/TypedText.h"
+#include "commands/OutputFile.h"
 #include "health/wording/Wording.h"
-#include "platform/SavedFile.h"
 #include "trust/HostAgreement.h"
 
 #include <QJsonDocument>
@@ -47,6 +47,10 @@ AuditCommand::AuditCommand(Invocation invocation, Wish wish, Terminal terminal)
 
 Result<void> AuditCommand::start()
 {
+    if (!m_wish.hostScript.isEmpty()) {
+        if (Result<void> allowed = checkOutputFile(m_wish.hostScript, OutputKind::HostScript); !allowed)
+            return allowed;
+    }
     Watch::Options options;
     options.isOneRound = true;
     options.alsoAsked = QStringList{u"config"_s};
@@ -131,9 +135,10 @@ void AuditCommand::finish()
             complain(m_terminal.errors, problem);
     }
     if (!m_wish.hostScript.isEmpty()) {
-        if (const auto saved = saveFile(m_wish.hostScript, hostScript(openQuestions(*state, checks)).toUtf8());
+        if (const auto saved = saveOutputFile(m_wish.hostScript, OutputKind::HostScript,
+                                              hostScript(openQuestions(*state, checks)).toUtf8());
             !saved) {
-            complain(m_terminal.errors, u"%1 cannot be written: %2"_s.arg(m_wish.hostScript, saved.error().message));
+            complain(m_terminal.errors, saved.error().message);
             Q_EMIT finished(ExitUnknown);
             return;
         }

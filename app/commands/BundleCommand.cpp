@@ -10,6 +10,7 @@
 #include "bundle/archive/OpenedFiles.h"
 #include "bundle/findings/Judging.h"
 #include "bundle/findings/Readme.h"
+#include "commands/OutputFile.h"
 #include "commands/WindowHistory.h"
 #include "diagnosis/Report.h"
 #include "guide/rollout/JournalFolder.h"
@@ -22,7 +23,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QLocale>
-#include <QTemporaryFile>
 #include <QTimer>
 #include <algorithm>
 
@@ -35,21 +35,6 @@ namespace {
 constexpr int NothingWritten = 2;
 /// In the text for people; the archive has all.
 constexpr std::size_t MostLines = 8;
-
-/// Finds out before the work rather than after it.
-Result<void> checkTarget(const QString &path)
-{
-    const QFileInfo target(path);
-    if (target.isDir())
-        return Error{u"bundle.unwritable"_s, u"%1 is a folder"_s.arg(Wording::plain(path, 400))};
-    if (target.exists() && !target.isFile())
-        return Error{u"bundle.unwritable"_s, u"%1 is not a regular file"_s.arg(Wording::plain(path, 400))};
-    QTemporaryFile trial(target.absolutePath() % u"/.rollcall-XXXXXX"_s);
-    if (trial.open())
-        return {};
-    return Error{u"bundle.unwritable"_s, u"nothing can be written to %1: %2"_s.arg(
-                                             Wording::plain(target.absolutePath(), 400), trial.errorString())};
-}
 
 Result<BundleJudgement> judgeFiles(const QStringList &paths, bool usesKnownCauses)
 {
@@ -179,7 +164,10 @@ Result<void> BundleCommand::startCollecting()
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();
-    if (const Result<void> target = checkTarget(m_wish.output); !target) {
+    const Result<void> target = m_wish.encryptTo.isEmpty()
+                                    ? checkOutputFile(m_wish.output, OutputKind::Bundle)
+                                    : checkOutputFile(m_wish.output + u".gpg"_s, OutputKind::EncryptedBundle);
+    if (!target) {
         complain(m_terminal.errors, target.error().message);
         QMetaObject::invokeMethod(
             this, [this] { end(NothingWritten); }, Qt::QueuedConnection);

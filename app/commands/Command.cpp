@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/Command.h"
 
+#include "base/OwnLog.h"
+#include "commands/CommandTable.h"
+#include "commands/OutputQueue.h"
 #include "health/wording/Wording.h"
 #include "platform/Exit.h"
 #include "platform/Interrupt.h"
@@ -23,6 +26,7 @@ void complain(Output &errors, const QString &message)
 
 int statusAfterOutput(int status, Output &out, Output &errors)
 {
+    out.flush();
     const int failure = out.failure();
     if (failure == 0)
         return status;
@@ -50,6 +54,10 @@ int runCommand(int argc, char **argv, const Invocation &invocation)
     Interrupt interrupt;
     Output out(streams::Out, &interrupt);
     Output errors(streams::Errors, &interrupt);
+    if (const CommandRow *row = commandNamed(invocation.command); row && row->sendsAlerts) {
+        out.startQueue();
+        ownlog::printWith([queue = errors.startQueue()](const QByteArray &line) { queue->add(line); });
+    }
 
     const std::unique_ptr<Command> command = invocation.make(invocation, {out, errors});
     QObject::connect(command.get(), &Command::finished, &application,
@@ -59,6 +67,8 @@ int runCommand(int argc, char **argv, const Invocation &invocation)
     if (!started.ok())
         complain(errors, started.error().message);
     const int status = started.ok() ? statusAfterOutput(QCoreApplication::exec(), out, errors) : ExitUnknown;
+    out.flush();
+    errors.flush();
     beginExit(status);
     return status;
 }

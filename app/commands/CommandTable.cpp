@@ -63,8 +63,8 @@ constexpr std::array Commands{
         .details = "FILE is a cluster file. Press Ctrl+C to stop.\n\n"
                    "Exit status, from the last state: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_L1,
         .examples = {{{"Record the cluster to replay it later"_L1, "watch production.json --record night.recording"_L1},
-                      {"Keep the history, and a status page for users"_L1,
-                       "watch production.json --keep --page status.html"_L1}}}},
+                      {"Keep a status page for users"_L1, "watch production.json --page status.html"_L1}}},
+        .sendsAlerts = true},
     CommandRow{
         .name = "notify"_L1,
         .options = NotifyCommand::options,
@@ -159,7 +159,8 @@ constexpr std::array Commands{
             "With --follow or --run, it is 0 only if the whole procedure is complete.\n"_L1,
         .examples = {{{"Print the plan for an upgrade"_L1, "guide production.json upgrade --to 11.7.13"_L1},
                       {"Show all commands, ask once, and run them"_L1,
-                       "guide production.json upgrade --to 11.7.13 --run"_L1}}}},
+                       "guide production.json upgrade --to 11.7.13 --run"_L1}}},
+        .sendsAlerts = true},
     CommandRow{.name = "bundle"_L1,
                .options = BundleCommand::options,
                .read = BundleCommand::readArguments,

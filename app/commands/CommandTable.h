@@ -25,6 +25,7 @@ struct CommandRow
     QLatin1StringView summary = {};
     QLatin1StringView details = {};
     std::array<Example, 2> examples = {}; ///< `tests/run manual` runs them
+    bool sendsAlerts = false;             ///< so it must not wait for the reader of its output
 };
 
 /// Null if there is no such command.

@@ -95,10 +95,11 @@ std::vector<Agreement> CommandWatch::awaited(bool isForLogs) const
     return awaited;
 }
 
-std::unique_ptr<ClusterAlerts> CommandWatch::sendAlerts(Output &errors, ClusterHistory *history)
+std::unique_ptr<ClusterAlerts> CommandWatch::sendAlerts(Output &errors, ClusterHistory *history, bool isRecorder)
 {
-    auto made = std::make_unique<ClusterAlerts>(alertMeans(), m_watch->incidents(), m_path, history,
-                                                history ? ClusterAlerts::Role::Recorder : ClusterAlerts::Role::Command);
+    auto made =
+        std::make_unique<ClusterAlerts>(alertMeans(), m_watch->incidents(), m_path, history,
+                                        isRecorder ? ClusterAlerts::Role::Recorder : ClusterAlerts::Role::Command);
     ClusterAlerts *alerts = made.get();
     QObject::connect(m_watch.get(), &Watch::stateChanged, alerts, [this, alerts] { alerts->take(m_watch->state()); });
     QObject::connect(alerts, &ClusterAlerts::troublesChanged, alerts,

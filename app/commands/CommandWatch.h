@@ -33,8 +33,10 @@ public:
     Watch &watch() { return *m_watch; }
     Agreements &agreements() { return m_agreements; }
     AlertMeans alertMeans() { return {m_clock, *m_http, m_stores->all(), m_agreements}; }
-    /// For as long as the result lives. Troubles of the channels go to `errors`.
-    std::unique_ptr<ClusterAlerts> sendAlerts(Output &errors, ClusterHistory *history = nullptr);
+    /// For as long as the result lives. Troubles of the channels go to `errors`. A recorder does not speak to the
+    /// one that the cluster file names.
+    std::unique_ptr<ClusterAlerts> sendAlerts(Output &errors, ClusterHistory *history = nullptr,
+                                              bool isRecorder = false);
     /// The agreements that the file still needs.
     std::vector<Agreement> awaited(bool isForLogs = false) const;
     /// The watch's problems, plus a hint on how to agree to what is missing.

@@ -69,7 +69,7 @@ Result<void> HistoryCommand::start()
         return file.error();
     const QString folder = historyOf(m_cluster, file.value());
     if (folder.isEmpty())
-        return Error{u"history.empty"_s, u"no history is kept for %1; watch it with --keep"_s.arg(m_cluster)};
+        return Error{u"history.empty"_s, u"no history is kept for %1; watch it first"_s.arg(m_cluster)};
     m_reading = runInBackground<Result<QByteArray>>(
         [folder, file, wish = m_wish, isForPerson = m_isForPerson,
          now = SystemClock().utc().toMSecsSinceEpoch()]() -> Result<QByteArray> {

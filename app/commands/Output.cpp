@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/Output.h"
 
+#include "commands/OutputQueue.h"
 #include "platform/Interrupt.h"
 #include "platform/Streams.h"
 
@@ -22,8 +23,32 @@ bool Output::isTerminal() const
     return streams::isTerminal(m_descriptor);
 }
 
+std::shared_ptr<OutputQueue> Output::startQueue()
+{
+    m_queue = std::make_shared<OutputQueue>(m_descriptor, streams::Errors);
+    return m_queue;
+}
+
+void Output::flush()
+{
+    if (m_queue)
+        m_queue->flush(m_interrupt);
+}
+
+void Output::askQueue()
+{
+    if (const int reason = m_queue ? m_queue->failure() : 0)
+        lose(reason);
+    m_hasWritten = m_hasWritten || (m_queue && m_queue->hasWritten());
+}
+
 bool Output::write(const QByteArray &bytes)
 {
+    if (m_queue) {
+        m_queue->add(bytes);
+        askQueue();
+        return !m_isLost;
+    }
     if (const int reason = m_isLost ? 0 : streams::writeAll(m_descriptor, bytes, m_interrupt))
         lose(reason);
     m_hasWritten = m_hasWritten || (!m_isLost && !bytes.isEmpty());
@@ -38,6 +63,7 @@ void Output::lose(int reason)
 
 int Output::failure()
 {
+    askQueue();
     // Some file systems report a full disk only when a file is closed, and closing any copy of the descriptor counts.
     if (const int reason = m_hasWritten && !m_isLost ? streams::lateError(m_descriptor) : 0)
         lose(reason);
@@ -46,6 +72,7 @@ int Output::failure()
 
 bool Output::hasLostReader()
 {
+    askQueue();
     if (streams::isReaderGone(m_descriptor))
         lose(EPIPE);
     return m_isLost;

@@ -6,12 +6,14 @@
 
 #include <QByteArray>
 #include <QString>
+#include <memory>
 
 namespace rollcall {
 
 class Interrupt;
+class OutputQueue;
 
-/// Standard output or standard error, without buffering. Everything is written completely unless the reader is gone.
+/// Standard output or standard error. Without a queue, everything is written at once unless the reader is gone.
 class Output
 {
 public:
@@ -19,7 +21,12 @@ public:
     /// signal, the rest is dropped.
     explicit Output(int descriptor, const Interrupt *interrupt = nullptr);
 
-    /// Returns false if the reader is gone. Blocks while the reader is slow.
+    /// From now on, write() leaves its bytes to the returned queue.
+    std::shared_ptr<OutputQueue> startQueue();
+    /// Waits until the queue, if any, is written.
+    void flush();
+
+    /// Returns false if the reader is gone. Without a queue, it blocks while the reader is slow.
     bool write(const QByteArray &bytes);
     bool write(const QString &text) { return write(text.toUtf8()); }
     /// Whether the reader of a pipe is gone. Writes nothing.
@@ -37,9 +44,11 @@ public:
 
 private:
     void lose(int reason);
+    void askQueue();
 
     int m_descriptor;
     const Interrupt *m_interrupt;
+    std::shared_ptr<OutputQueue> m_queue;
     bool m_hasColour = false;
     bool m_isLost = false;
     bool m_hasWritten = false;

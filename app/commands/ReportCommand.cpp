@@ -4,13 +4,13 @@
 #include "base/Duration.h"
 #include "base/TypedText.h"
 #include "commands/CommandWatch.h"
+#include "commands/OutputFile.h"
 #include "commands/WindowHistory.h"
 #include "health/wording/Wording.h"
 #include "history/CborMap.h"
 #include "history/StoredHistory.h"
 #include "platform/BackgroundTask.h"
 #include "platform/Exit.h"
-#include "platform/SavedFile.h"
 #include "report/IncidentReport.h"
 #include "report/IncidentSource.h"
 #include "report/period/PeriodReport.h"
@@ -35,7 +35,7 @@ Result<IncidentSource> incidentSourceAt(const QString &path, const ReportCommand
     const QString folder = historyOf(path, file.value());
     if (folder.isEmpty())
         return Error{u"report.no_history"_s,
-                     path + u" has no stored history; watch it in the window or with watch --keep"_s};
+                     path + u" has no stored history; watch it in the window or with rollcall watch"_s};
     if (wish.period.count() == 0)
         return IncidentSource::ofHistory(folder, file.value().name);
     const QDateTime now = QDateTime::currentDateTimeUtc();
@@ -55,15 +55,6 @@ bool isCaseCalled(const IncidentCase &of, const QString &id)
     return fits(of.incident) || std::ranges::any_of(of.effects, fits);
 }
 
-Result<void> saveReport(const Invocation &invocation, const QString &path, const QByteArray &content)
-{
-    if (QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(invocation.file))
-        return usageError(u"the report would replace its own source"_s);
-    if (const auto saved = saveFile(path, content); !saved)
-        return Error{saved.error().code, u"cannot write %1: %2"_s.arg(path, saved.error().message)};
-    return {};
-}
-
 Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::Wish &wish,
                              const IncidentSource &source, QString &damage)
 {
@@ -77,7 +68,8 @@ Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::
     const PeriodInput period = source.period(from, std::min(latest, from + wish.period.count()));
     damage = period.damage;
     const std::optional<ReportFormat> format = reportFormatOf(wish.output);
-    if (const auto saved = format ? saveReport(invocation, wish.output, periodReport(period, *format)) : Result<void>();
+    if (const auto saved =
+            format ? saveOutputFile(wish.output, OutputKind::Report, periodReport(period, *format)) : Result<void>();
         !saved)
         return saved.error();
     if (invocation.isJson)
@@ -91,6 +83,8 @@ Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::
 Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wish &wish, QString &damage)
 {
     const std::optional<ReportFormat> format = reportFormatOf(wish.output);
+    if (const auto allowed = format ? checkOutputFile(wish.output, OutputKind::Report) : Result<void>(); !allowed)
+        return allowed.error();
     const Result<IncidentSource> source = incidentSourceAt(invocation.file, wish);
     if (!source)
         return source.error();
@@ -115,8 +109,8 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
         return Error{u"report.no_incident"_s,
                      invocation.file +
                          (cases.empty() ? u" has no incidents"_s : u" has no such incident; --list shows them all"_s)};
-    if (const auto saved =
-            saveReport(invocation, wish.output, incidentReport(source.value().completed(*found, &damage), *format));
+    if (const auto saved = saveOutputFile(wish.output, OutputKind::Report,
+                                          incidentReport(source.value().completed(*found, &damage), *format));
         !saved)
         return saved.error();
     const QJsonObject json = caseJson(*found);

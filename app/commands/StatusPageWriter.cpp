@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/StatusPageWriter.h"
 
+#include "commands/OutputFile.h"
 #include "incidents/IncidentTracker.h"
 #include "platform/BackgroundTask.h"
-#include "platform/SavedFile.h"
 #include "report/period/StatusPast.h"
 
 #include <QDir>
@@ -36,13 +36,6 @@ StatusPageWriter::StatusPageWriter(Clock &clock, QString path, QString history,
       m_past(std::make_shared<StatusPast>()),
       m_timer(clock.makeTimer([this] { write(); }))
 {}
-
-Result<void> StatusPageWriter::prepare(const QString &path)
-{
-    if (const Result<void> allowed = checkSavable(path); !allowed)
-        return Error{u"file.unwritable"_s, u"cannot write %1: %2"_s.arg(path, allowed.error().message)};
-    return {};
-}
 
 void StatusPageWriter::take(const ClusterStatePtr &state, const IncidentTracker &tracker)
 {
@@ -85,10 +78,10 @@ void StatusPageWriter::write()
             if (isNewWatch)
                 removeAbandonedDrafts(path);
             const bool isNew = !QFileInfo::exists(path);
-            const Result<void> saved = saveFile(path, page.html());
+            const Result<void> saved = saveOutputFile(path, OutputKind::StatusPage, page.html());
             if (saved && isNew) // for a web server, whatever the umask
                 QFile::setPermissions(path, QFile::permissions(path) | QFile::ReadGroup | QFile::ReadOther);
-            return saved ? trouble : u"cannot write %1: %2"_s.arg(path, saved.error().message);
+            return saved ? trouble : saved.error().message;
         },
         [this](QString &&trouble) {
             if (std::exchange(m_trouble, trouble) != trouble && !trouble.isEmpty())

@@ -23,8 +23,6 @@ public:
     /// each new trouble once.
     StatusPageWriter(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain);
 
-    /// Whether a page can be written there.
-    static Result<void> prepare(const QString &path);
     void take(const ClusterStatePtr &state, const IncidentTracker &tracker);
 
 private:

@@ -4,8 +4,8 @@
 
 #include "base/TypedText.h"
 #include "commands/Output.h"
+#include "commands/OutputFile.h"
 #include "guide/plan/TrialWording.h"
-#include "platform/SavedFile.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -62,11 +62,9 @@ TrialCommand::TrialCommand(Invocation invocation, Wish wish, Terminal terminal)
 
 Result<void> TrialCommand::start()
 {
-    if (const QString &path = m_wish.output; !path.isEmpty()) {
-        if (const Result<void> savable = checkSavable(path); !savable)
-            return Error{savable.error().code, u"%1: %2"_s.arg(path, savable.error().message)};
-        if (QFileInfo(path).size() > 0 && !loadTrialResult(path)) // it may be the backup
-            return usageError(u"%1 exists and is not the result of a trial; give -o another name"_s.arg(path));
+    if (!m_wish.output.isEmpty()) {
+        if (Result<void> allowed = checkOutputFile(m_wish.output, OutputKind::TrialResult); !allowed)
+            return allowed;
     }
     m_run = std::make_unique<TrialRun>(m_wish.request);
     connect(m_run.get(), &TrialRun::progressed, this, &TrialCommand::show);
@@ -100,13 +98,14 @@ int TrialCommand::report(const Result<TrialResult> &result)
         return ExitUnknown;
     }
     const QByteArray json = QJsonDocument(toJson(result.value())).toJson();
-    const Result<void> saved = m_wish.output.isEmpty() ? Result<void>() : saveFile(m_wish.output, json);
+    const Result<void> saved =
+        m_wish.output.isEmpty() ? Result<void>() : saveOutputFile(m_wish.output, OutputKind::TrialResult, json);
     if (m_invocation.isJson)
         m_terminal.out.write(json);
     else if (!m_invocation.isQuiet || !saved)
         m_terminal.out.write(plainTrial(result.value(), m_terminal.out));
     if (!saved)
-        complain(m_terminal.errors, u"%1: %2"_s.arg(m_wish.output, saved.error().message));
+        complain(m_terminal.errors, saved.error().message);
     return saved ? static_cast<int>(result.value().verdict()) : ExitUnknown;
 }
 

@@ -5,6 +5,7 @@
 #include "alerts/ClusterAlerts.h"
 #include "base/TypedText.h"
 #include "cluster/ExtraSettings.h"
+#include "commands/OutputFile.h"
 #include "commands/WindowHistory.h"
 #include "diagnosis/Report.h"
 #include "health/wording/CoverageWording.h"
@@ -15,6 +16,7 @@
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/recording/RecordingQueries.h"
+#include "incidents/IncidentTracker.h"
 #include "platform/SpareMemory.h"
 #include "report/IncidentReport.h"
 #include "watch/GoroutineBaseline.h"
@@ -44,7 +46,8 @@ static bool isOfService(const QString &recording, const QString &cluster)
 OptionRows WatchCommand::options()
 {
     return clusterOptions({
-        {"keep"_L1, {}, "also write the history that the window and report read"_L1},
+        {"keep"_L1, {}, "keep the history, which is the default, and act as the recorder"_L1},
+        {"no-keep"_L1, {}, "do not write the history that the window and report read"_L1},
         {"page"_L1, "FILE"_L1, "keep this HTML file current as a status page for users"_L1},
         {"record"_L1, "FILE"_L1, "save a recording for rollcall replay; appends to an existing one"_L1},
         {"metrics"_L1, "ADDRESS"_L1, "serve Prometheus metrics at this address, such as 127.0.0.1:9465"_L1},
@@ -54,7 +57,10 @@ OptionRows WatchCommand::options()
 Result<CommandMaker> WatchCommand::readArguments(CommandArguments &arguments)
 {
     Wish wish;
-    wish.keeps = arguments.isSet(u"keep"_s);
+    if (arguments.isSet(u"keep"_s) && arguments.isSet(u"no-keep"_s))
+        return usageError(u"--keep and --no-keep do not go together"_s);
+    if (arguments.isSet(u"keep"_s) || arguments.isSet(u"no-keep"_s))
+        wish.keeps = arguments.isSet(u"keep"_s);
     if (arguments.isSet(u"metrics"_s))
         wish.metrics = arguments.value(u"metrics"_s);
     if (arguments.isSet(u"page"_s))
@@ -80,9 +86,13 @@ WatchCommand::~WatchCommand() = default;
 Result<void> WatchCommand::start()
 {
     shareOneHeap();
-    const QString link = m_wish.keeps && isOfService(m_wish.recording, m_invocation.file)
-                             ? std::exchange(m_wish.recording, {})
-                             : QString();
+    // A full disk must not stop the alerts, but a wrong name is refused before anything is written.
+    const Result<void> pageable = m_wish.page ? checkOutputFile(*m_wish.page, OutputKind::StatusPage) : Result<void>();
+    if (!pageable && pageable.error().code == "file.foreign"_L1)
+        return pageable;
+    const bool keeps = m_wish.keeps.value_or(!m_invocation.isDemo && QFileInfo(m_invocation.file).isFile());
+    const QString link =
+        keeps && isOfService(m_wish.recording, m_invocation.file) ? std::exchange(m_wish.recording, {}) : QString();
     Watch::Options options;
     options.readsLogs = true;
     const Result<void> prepared =
@@ -100,7 +110,7 @@ Result<void> WatchCommand::start()
         });
         m_observers.all.push_back(m_recorder.get());
     }
-    if (m_recorder || m_wish.keeps)
+    if (m_recorder || keeps)
         options.history = &m_observers;
     Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
     if (!engine.ok())
@@ -108,17 +118,19 @@ Result<void> WatchCommand::start()
     m_engine = std::move(engine).value();
     if (!prepared && m_engine->watch().file().extras->notify.empty())
         return prepared.error();
+    if (!pageable && m_engine->watch().file().extras->notify.empty())
+        return pageable;
     if (!prepared)
         complain(m_terminal.errors, u"cannot record for now, but alerts are sent: "_s + prepared.error().message);
     if (Result<void> serving = m_wish.metrics ? serveMetrics() : Result<void>(); !serving)
         return serving;
-    if (Result<void> keeping = m_wish.keeps ? keepHistory() : Result<void>(); !keeping)
+    if (Result<void> keeping = keeps ? keepHistory() : Result<void>(); !keeping)
         return keeping;
     if (!link.isEmpty())
         linkRecording(link);
-    if (Result<void> paging = m_wish.page ? keepPage(*m_wish.page) : Result<void>(); !paging)
-        return paging;
-    m_alerts = m_engine->sendAlerts(m_terminal.errors, m_history.get());
+    if (m_wish.page)
+        keepPage(*m_wish.page);
+    m_alerts = m_engine->sendAlerts(m_terminal.errors, m_history.get(), m_wish.keeps.value_or(false));
     learnFromPrometheus(m_engine->watch(), m_history.get());
     connect(&m_engine->watch(), &Watch::stateChanged, this, &WatchCommand::look);
     const auto begin = [this](bool) {
@@ -168,12 +180,9 @@ void WatchCommand::linkRecording(const QString &path)
         complain(m_terminal.errors, u"cannot make %1 a link to the recording: %2"_s.arg(path, target.errorString()));
 }
 
-Result<void> WatchCommand::keepPage(const QString &path)
+void WatchCommand::keepPage(const QString &path)
 {
     const Watch *watch = &m_engine->watch();
-    // A full disk must not stop the alerts. The keeper says so, and tries again.
-    if (Result<void> prepared = StatusPageWriter::prepare(path); !prepared && watch->file().extras->notify.empty())
-        return prepared;
     m_page = std::make_unique<StatusPageWriter>(
         m_clock, path, m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
         [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
@@ -181,14 +190,15 @@ Result<void> WatchCommand::keepPage(const QString &path)
     connect(watch, &Watch::stateChanged, this, show);
     if (m_history)
         connect(m_history.get(), &ClusterHistory::maintenanceChanged, this, show);
-    return {};
 }
 
 Result<void> WatchCommand::serveMetrics()
 {
     const Watch *watch = &m_engine->watch();
-    m_metrics = std::make_unique<MetricsServer>(
-        [watch] { return openMetricsOf(*watch->state(), incidentsOf(*watch->state())); });
+    m_metrics = std::make_unique<MetricsServer>([this, watch] {
+        return openMetricsOf(*watch->state(), incidentsOf(*watch->state()),
+                             m_engine->watch().incidents().maintenance());
+    });
     const Result<QString> url = m_metrics->listen(*m_wish.metrics);
     if (!url)
         return url.error();
@@ -229,26 +239,28 @@ void WatchCommand::look()
     }
 }
 
-/// A reader that leaves has seen enough. A full disk must not end the alerts.
+/// A reader that leaves ends the watch, as in any pipe. A full disk must not end the alerts.
 void WatchCommand::loseOutput()
 {
     const int failure = m_terminal.out.failure();
+    if (failure == 0) // any other is reported with the exit status
+        complain(m_terminal.errors, u"the watch has ended, because standard output was closed"_s);
     if (failure == 0 || failure == EPIPE || m_engine->watch().file().extras->notify.empty())
-        finish();
+        finish(false);
     else if (!std::exchange(m_isOutputLost, true))
         complain(m_terminal.errors, u"nothing more is printed, but alerts are sent: "_s + qt_error_string(failure));
 }
 
 void WatchCommand::interrupt()
 {
-    finish();
+    finish(m_lines.hasSpoken());
 }
 
-void WatchCommand::finish()
+void WatchCommand::finish(bool hasResult)
 {
     if (std::exchange(m_isFinished, true))
         return;
-    Q_EMIT finished(m_lines.hasSpoken() ? exitStatus(stableOf(*m_engine->watch().state()).state) : ExitUnknown);
+    Q_EMIT finished(hasResult ? exitStatus(stableOf(*m_engine->watch().state()).state) : ExitUnknown);
 }
 
 } // namespace rollcall

@@ -23,7 +23,8 @@ struct WatchWish
     QString recording;              ///< file to record to; empty: none
     std::optional<QString> metrics; ///< the address on which to serve metrics
     std::optional<QString> page;    ///< the status page to keep current
-    bool keeps = false;             ///< write the history that the window reads
+    /// Whether to write the history that the window reads; absent: if the cluster has a file on disk.
+    std::optional<bool> keeps;
 };
 
 /// `rollcall watch`: prints a line for each change until it is interrupted. The exit status is the last state.
@@ -47,10 +48,10 @@ private:
     Result<void> serveMetrics();
     Result<void> keepHistory();
     void linkRecording(const QString &path);
-    Result<void> keepPage(const QString &path);
+    void keepPage(const QString &path);
     void look();
     void loseOutput();
-    void finish();
+    void finish(bool hasResult);
 
     Invocation m_invocation;
     Wish m_wish;
@@ -58,7 +59,7 @@ private:
     std::unique_ptr<FlightRecorder> m_recorder; ///< must outlive the watch, which uses it; null: no recording
     SystemClock m_systemClock;
     Clock &m_clock = m_invocation.clock ? *m_invocation.clock : m_systemClock;
-    std::unique_ptr<ClusterHistory> m_history; ///< the same; null without --keep
+    std::unique_ptr<ClusterHistory> m_history; ///< the same; null if none is kept
     std::unique_ptr<HistoryHandover> m_handover;
     WatchObservers m_observers;
     std::unique_ptr<CommandWatch> m_engine;

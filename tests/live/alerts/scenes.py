@@ -10,6 +10,7 @@ import ssl
 import subprocess
 import sys
 import tempfile
+import termios
 import threading
 import time
 import unittest
@@ -212,6 +213,41 @@ class Alerts(unittest.TestCase):
         self.until(lambda: user.has('opened'))
         (user.home / 'cluster.json').write_text(json.dumps(self.UNASKED))
         self.until(lambda: 'Restart Rollcall' in user.errors())
+
+    def test_a_stopped_terminal_stops_no_alert_page_or_history(self):
+        user = User(self, self.UNASKED | {'interval': '1s', 'retryAfter': '1s'}).listen()
+        file, page = user.home / 'cluster.json', user.home / 'status.html'
+        file.write_text(json.dumps(user.cluster))
+        screen, terminal = (self.enterContext(open(each, 'rb', buffering=0)) for each in os.openpty())
+        termios.tcflow(terminal, termios.TCOOFF)  # as Ctrl+S does
+        watch = self.spawn(['watch', file, '--trust', '--page', page, '--metrics', '0', '--log-level', 'debug'],
+                           user.home, stdout=terminal, stderr=terminal)
+        self.until(lambda: user.has('opened') and page.exists() and 'not available' in page.read_text())
+
+        def listed():
+            return self.spawn(['report', file, '--list'], user.home, stdout=subprocess.PIPE).communicate()[0]
+        self.until(lambda: 'app1' in listed())
+        termios.tcflow(terminal, termios.TCOON)
+        os.set_blocking(screen.fileno(), False)
+        shown = bytearray()
+        self.until(lambda: shown.extend(screen.read(65536) or b'') or b'critical' in shown and b'serving' in shown)
+        termios.tcflow(terminal, termios.TCOOFF)
+        watch.terminate()
+        self.assertEqual(watch.wait(60), 2)
+
+    def test_maintenance_does_not_silence_another_cluster_at_the_same_path(self):
+        user = User(self, self.UNASKED | {'interval': '1s', 'retryAfter': '1s'}).listen()
+        page = user.home / 'status.html'
+        self.assertEqual(user.start('maintenance', '--for', '1h', '--notice', 'Back soon').wait(), 0)
+        watch = user.start('watch', '--trust', '--keep', '--page', page)
+        self.until(lambda: page.exists() and 'Back soon' in page.read_text())
+        watch.terminate()
+        watch.wait()
+        self.assertFalse(user.got['webhook'])
+        user.cluster |= {'name': 'other', 'nodes': [{'name': 'web1', 'url': 'http://127.0.0.3:8065'}]}
+        self.assertIn('No maintenance', user.start('maintenance', out=subprocess.PIPE).communicate()[0])
+        user.start('watch', '--trust', '--keep')
+        self.until(lambda: user.has('opened'))
 
     def test_one_fault_opens_and_closes_once(self):
         demo = self.spawn(['demo'], self.enterContext(tempfile.TemporaryDirectory()), stdout=subprocess.PIPE,

@@ -163,7 +163,7 @@ TEST_F(BundleTest, WritesNothingWhereItMayNot)
 {
     output = folder.filePath(u"nowhere/x.zip"_s);
     EXPECT_EQ(bundle({u"--demo"_s}), 2);
-    EXPECT_THAT(errors.toStdString(), HasSubstr("nothing can be written to"));
+    EXPECT_THAT(errors.toStdString(), HasSubstr("cannot write"));
     EXPECT_EQ(errors.count('\n'), 1);
 }
 

@@ -188,8 +188,8 @@ void UsedSite::restartWatch(bool keeps)
                           u"127.0.0.1:0"_s,
                           u"--page"_s,
                           m_folder.filePath(u"page.html"_s)};
-    if (keeps)
-        arguments << u"--keep"_s;
+    if (!keeps)
+        arguments << u"--no-keep"_s;
     m_watch = std::make_unique<VirtualCommand>(*this, static_cast<HttpClient &>(*this), arguments);
     settle();
 }

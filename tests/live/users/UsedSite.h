@@ -13,7 +13,7 @@
 
 namespace rollcall::test {
 
-/// The built-in cluster with users, under `watch --keep --page --metrics` with a webhook, at the default intervals.
+/// The built-in cluster with users, under `watch --page --metrics` with a webhook, at the default intervals.
 class UsedSite final : public VirtualDemo, private HttpClient
 {
 public:

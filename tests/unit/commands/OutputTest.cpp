@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/Output.h"
 
+#include "commands/OutputQueue.h"
 #include "platform/Interrupt.h"
+#include "platform/Streams.h"
 #include "support/PrintTo.h"
 #include "support/WaitingTime.h"
 
@@ -58,6 +60,45 @@ TEST_F(OutputTest, WritesMoreThanAPipeHolds)
     closeEnd(pipe[1]);
     reader.join();
     EXPECT_EQ(read.size(), 1024U * 1024U);
+}
+
+TEST_F(OutputTest, AQueueKeepsTheNewestLinesForAReaderThatDoesNotRead)
+{
+    constexpr int Lines = 3 * OutputQueue::MostBytes / 1000;
+    OutputQueue queue(pipe[1], pipe[1]);
+    for (int i = 1; i <= Lines; ++i)
+        queue.add(QByteArray::number(i).leftJustified(999) + '\n');
+    QByteArray read;
+    std::thread reader([&] {
+        while (const auto bytes = streams::readSome(pipe[0], 65536)) {
+            if (bytes->isEmpty())
+                return;
+            read += *bytes;
+        }
+    });
+    queue.flush(nullptr);
+    closeEnd(pipe[1]);
+    reader.join();
+    EXPECT_EQ(queue.failure(), 0);
+    EXPECT_LT(read.size(), OutputQueue::MostBytes + 2'000'000);
+    int last = 0;
+    for (const QByteArray &line : read.chopped(1).split('\n')) {
+        if (line.startsWith("rollcall: lines left out"))
+            last += line.split(' ').last().toInt();
+        else
+            ASSERT_EQ(line.trimmed().toInt(), ++last);
+    }
+    EXPECT_EQ(last, Lines);
+}
+
+TEST_F(OutputTest, AnInterruptEndsTheWaitForAQueue)
+{
+    Output output(pipe[1], &interrupt);
+    output.startQueue();
+    EXPECT_TRUE(output.write(QByteArray(1024 * 1024, 'x')));
+    kill(getpid(), SIGTERM);
+    output.flush();
+    EXPECT_EQ(output.failure(), EPIPE);
 }
 
 TEST_F(OutputTest, NoticesAReaderThatHasGone)
