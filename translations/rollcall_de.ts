@@ -18685,8 +18685,8 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Rollcall hat die Installation auf {nodes} nicht gelesen; dazu braucht es ssh oder eine eingefügte Ausgabe. Die Schritte folgen der Clusterdatei und prüfen deren Angaben, bevor etwas gestoppt wird.</translation>
     </message>
     <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
-        <translation>Der Platz für den Dump reicht vielleicht nicht: Die Datenbank hat {need} MB, im Home-Ordner auf {node} sind {free} MB frei.</translation>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
+        <translation>Der Platz für den Dump reicht vielleicht nicht: Die Datenbank hat {need} MB, in /var/backups auf {node} sind {free} MB frei.</translation>
     </message>
     <message>
         <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
@@ -20551,8 +20551,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>In der Datenbank verzeichnete Uploads: {named}. Dateien: {stored}. Sie liegen auf verschiedenen Hosts, daher wurden keine Namen verglichen.</translation>
     </message>
     <message>
-        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
-        <translation>Warnung: Nur für {found} von {named} Uploads ist die Datei vorhanden. Die übrigen fehlten schon beim Erstellen der Sicherung.</translation>
+        <source>Warning: only {found} of {named} uploads have their file.</source>
+        <translation>Warnung: Nur für {found} von {named} Uploads ist die Datei vorhanden.</translation>
     </message>
     <message>
         <source>{found} of {named} uploads are in the backup.</source>

@@ -18685,8 +18685,8 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Rollcall no ha examinado la instalación de {nodes}; para ello necesita ssh o una salida pegada. Los pasos siguen el archivo del clúster y lo comprueban antes de detener nada.</translation>
     </message>
     <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
-        <translation>Puede que el volcado no quepa: la base de datos ocupa {need} MB y quedan {free} MB libres en la carpeta personal de {node}.</translation>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
+        <translation>Puede que el volcado no quepa: la base de datos ocupa {need} MB y quedan {free} MB libres en /var/backups de {node}.</translation>
     </message>
     <message>
         <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
@@ -20551,8 +20551,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Archivos subidos que constan en la base de datos: {named}. Archivos almacenados: {stored}. Están en hosts distintos, así que no se compararon los nombres.</translation>
     </message>
     <message>
-        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
-        <translation>Advertencia: solo hay archivo para {found} de {named} subidas. El resto ya faltaba cuando se hizo la copia de seguridad.</translation>
+        <source>Warning: only {found} of {named} uploads have their file.</source>
+        <translation>Advertencia: solo hay archivo para {found} de {named} subidas.</translation>
     </message>
     <message>
         <source>{found} of {named} uploads are in the backup.</source>

@@ -18685,8 +18685,8 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Rollcall n’a pas examiné l’installation sur {nodes}&#xa0;: il lui faut ssh ou une sortie collée. Les étapes suivent le fichier du cluster et le vérifient avant tout arrêt.</translation>
     </message>
     <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
-        <translation>Le dump risque de ne pas tenir&#xa0;: la base fait {need} Mo, et il reste {free} Mo dans le dossier personnel sur {node}.</translation>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
+        <translation>Le dump risque de ne pas tenir&#xa0;: la base fait {need} Mo, et il reste {free} Mo dans /var/backups sur {node}.</translation>
     </message>
     <message>
         <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
@@ -20551,8 +20551,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Fichiers envoyés référencés dans la base : {named}. Fichiers stockés : {stored}. Base et fichiers étant sur des hôtes différents, les noms n’ont pas été comparés.</translation>
     </message>
     <message>
-        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
-        <translation>Attention : fichiers envoyés présents : seulement {found} sur {named}. Les autres manquaient déjà lors de la sauvegarde.</translation>
+        <source>Warning: only {found} of {named} uploads have their file.</source>
+        <translation>Attention : fichiers envoyés présents : seulement {found} sur {named}.</translation>
     </message>
     <message>
         <source>{found} of {named} uploads are in the backup.</source>

@@ -18466,8 +18466,8 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>Rollcall は {nodes} のインストールを確認していません。確認には ssh か出力の貼り付けが必要です。手順はクラスターファイルに従い、停止の前にその内容を検証します。</translation>
     </message>
     <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in the home folder on {node}.</source>
-        <translation>ダンプの容量が足りない可能性があります。データベースは {need} MB で、{node} のホームフォルダーの空きは {free} MB です。</translation>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
+        <translation>ダンプの容量が足りない可能性があります。データベースは {need} MB で、{node} の /var/backups の空きは {free} MB です。</translation>
     </message>
     <message>
         <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
@@ -20318,8 +20318,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>データベースに記録されたアップロード: {named} 件。ファイル: {stored} 件。ホストが異なるため、名前は比較していません。</translation>
     </message>
     <message>
-        <source>Warning: only {found} of {named} uploads have their file. The rest were missing when the backup was made.</source>
-        <translation>警告: ファイルがあるのは、アップロード {named} 件中 {found} 件だけです。残りはバックアップの作成時点で欠けていました。</translation>
+        <source>Warning: only {found} of {named} uploads have their file.</source>
+        <translation>警告: ファイルがあるのは、アップロード {named} 件中 {found} 件だけです。</translation>
     </message>
     <message>
         <source>{found} of {named} uploads are in the backup.</source>

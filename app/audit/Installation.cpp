@@ -165,8 +165,8 @@ bool Installation::take(const QString &line)
         glibc = versionIn(value);
     } else if (key == "size"_L1) {
         programMiB = sizeIn(value);
-    } else if (key == "home"_L1) {
-        homeFreeMiB = sizeIn(value);
+    } else if (key == "dumpRoom"_L1) {
+        dumpRoomMiB = sizeIn(value);
     } else if (key == "server"_L1) {
         addServer(servers, parts);
     } else if (key == "containers"_L1) {

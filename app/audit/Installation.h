@@ -67,7 +67,7 @@ struct Installation
     QString arch; ///< `amd64`, `arm64`
     QString glibc;
     std::optional<qint64> programMiB;
-    std::optional<qint64> homeFreeMiB; ///< where a dump goes
+    std::optional<qint64> dumpRoomMiB; ///< free where a dump goes
     std::vector<Server> servers;
     std::optional<std::vector<Container>> containers; ///< those that may be meant
     bool isConfigInDatabase = false;

@@ -58,8 +58,8 @@ public:
             return says(true, QT_TRANSLATE_NOOP("Wording", "Uploads that the database names: {named}. Files: {stored}. "
                                                            "They are on different hosts, so no names were compared."));
         if (number(u"missing") > 0)
-            return says(true, QT_TRANSLATE_NOOP("Wording", "Warning: only {found} of {named} uploads have their file. "
-                                                           "The rest were missing when the backup was made."));
+            return says(true,
+                        QT_TRANSLATE_NOOP("Wording", "Warning: only {found} of {named} uploads have their file."));
         return says(true, isBackup ? QT_TRANSLATE_NOOP("Wording", "{found} of {named} uploads are in the backup.")
                                    : QT_TRANSLATE_NOOP("Wording", "{found} of {named} uploads have their file."));
     }

@@ -312,7 +312,7 @@ const char *sentenceOf(const PlanReason &reason)
     case Kind::LittleRoom:
         return reason.values.value(u"path"_s).isEmpty()
                    ? QT_TRANSLATE_NOOP("Wording", "The dump may not fit: the database has {need} MB, and {free} MB are "
-                                                  "free in the home folder on {node}.")
+                                                  "free in /var/backups on {node}.")
                    : QT_TRANSLATE_NOOP("Wording", "The new version may not fit: the running one has {need} MB, and "
                                                   "{free} MB are free in {path} on {node}.");
     case Kind::CannotCopy:

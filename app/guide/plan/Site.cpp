@@ -225,7 +225,7 @@ void Site::follow(ProcedureRequest &stage) const
 void Site::judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const
 {
     if (const Host *host = databaseHost(); host && steps.step(PlanTrait::BacksUp))
-        warnOfRoom(plan, host->node->name, {}, host->seen().databaseMiB, host->seen().homeFreeMiB);
+        warnOfRoom(plan, host->node->name, {}, host->seen().databaseMiB, host->seen().dumpRoomMiB);
     const QString &written = m_state.file->database.name;
     const auto named =
         std::ranges::find_if(m_hosts, [](const Host &host) { return !host.seen().databaseName.isEmpty(); });

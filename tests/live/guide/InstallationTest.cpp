@@ -43,7 +43,7 @@ protected:
         QString output;
         for (const HostCommand &command : hostCommands(machineOf(m_file.settings(TargetId{0}), {}))) {
             if (command.name.startsWith(InstallationPrefix))
-                output += run(command.shell);
+                output += run(QString(command.shell).replace("/var/backups"_L1, "\"$ROOT\"/backups"_L1));
         }
         EXPECT_EQ(tree(u"."_s), before);
         EXPECT_THAT(output.toStdString(), testing::Not(testing::HasSubstr("ecret")));
@@ -64,7 +64,7 @@ TEST_F(InstallationTest, ATarballAndItsDatabaseAreSeen)
     EXPECT_EQ(seen.hasProgram, true);
     EXPECT_EQ(seen.folder, QFileInfo(path(u"opt/matter most"_s)).canonicalFilePath());
     EXPECT_EQ(seen.isPackage, false);
-    EXPECT_TRUE(seen.glibc.startsWith(u"2.") && !seen.arch.isEmpty() && seen.programMiB > 0 && seen.homeFreeMiB > 0);
+    EXPECT_TRUE(seen.glibc.startsWith(u"2.") && !seen.arch.isEmpty() && seen.programMiB > 0 && seen.dumpRoomMiB > 0);
     EXPECT_EQ(seen.databaseName, u"talk");
     EXPECT_EQ(seen.postgres, u"15.8");
     EXPECT_EQ(seen.databaseMiB, 12);

@@ -161,10 +161,10 @@ TEST(Site, AFactBeatsADefault)
     const Planned site(
         u"10.11.2"_s, u"10.11.3"_s,
         QString(Tarball).replace(u"x86_64"_s, u"aarch64"_s).replace(u"|mattermost|mattermost|"_s, u"|chat|www|"_s) +
-            u"Site.database=localhost|talk|5432\nSite.postgres=15.8 (Debian 15.8-1)|900\nSite.home=100"_s);
+            u"Site.database=localhost|talk|5432\nSite.postgres=15.8 (Debian 15.8-1)|900\nSite.dumpRoom=100"_s);
     EXPECT_THAT(site.commands(), AllOf(HasSubstr("linux-arm64"), HasSubstr("user='chat'"), HasSubstr("database='talk'"),
                                        Not(HasSubstr("database$"))));
-    EXPECT_THAT(site.said(PlanReason::Kind::LittleRoom), HasSubstr("the database has 900 MB, and 100 MB are free"));
+    EXPECT_THAT(site.said(PlanReason::Kind::LittleRoom), HasSubstr("has 900 MB, and 100 MB are free in /var/backups"));
     EXPECT_EQ(site.said(PlanReason::Kind::InstallationUnread), "");
     EXPECT_TRUE(toJson(site.made, {})[u"site"].toArray().contains(QJsonObject{
         {u"node"_s, u"app1"_s}, {u"fact"_s, u"postgresql"_s}, {u"value"_s, u"15.8"_s}, {u"source"_s, u"host"_s}}));
