@@ -42,7 +42,7 @@ public:
           m_http(http),
           m_options(options),
           m_answered(std::move(answered)),
-          m_random(options.seed != 0 ? options.seed : std::random_device{}()),
+          m_random(options.seed),
           m_timer(clock.makeTimer([this] { runDue(); })),
           m_heartbeat(clock.makeTimer([this] { beat(); })),
           m_firstOffset(fraction()),

@@ -25,7 +25,7 @@ public:
         int maxInFlight = 512; ///< over all targets; further probes start in the order in which they came due
         int maxInFlightPerTarget = 8;
         double jitter = 0.1; ///< fraction of the interval by which the time between two runs may vary
-        unsigned seed = 0;   ///< 0: random
+        unsigned seed = 0;   ///< fixed, so that a run in virtual time repeats
         /// Regular runs start together at multiples of this, without jitter, so that the processor can sleep in
         /// between. Only for intervals of at least three times as much. 0: never.
         Milliseconds batch{0};

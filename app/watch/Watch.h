@@ -47,7 +47,7 @@ public:
         std::function<bool(const ProbeSpec &)> filter = {};
         bool parsesInPlace = false;                 ///< parses even large bodies on the calling thread; for tests
         bool recordsLateness = false;               ///< for takeLateness()
-        unsigned seed = 0;                          ///< for the jitter of the intervals; 0: random
+        unsigned seed = 0;                          ///< for the jitter of the intervals
         WatchObserver *history = nullptr;           ///< receives all data; must outlive the watch; null: none
         WebSocketClient *sockets = nullptr;         ///< null: creates one; replaced in tests
         QString sshProgram = QStringLiteral("ssh"); ///< replaced in tests
