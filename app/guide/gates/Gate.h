@@ -113,6 +113,7 @@ struct RequestSample
     double requests = 0;                 ///< since its start
     double own = 0;                      ///< by then, this program's; counted from anywhere
     std::optional<double> monitors = {}; ///< those of health checks and monitors, this program included
+    double ownDuring = 0;                ///< of `own`, those that ended too late to be sure that the node counted them
     bool operator==(const RequestSample &) const = default;
 };
 

@@ -67,9 +67,10 @@ std::vector<Traffic> trafficOf(const Judging &judging, const TargetState &node)
             continue;
         const double all = now.requests - base.requests;
         const double others = all - (now.own - base.own);
-        spans.push_back(
-            {base.at, now.at, others,
-             now.monitors && base.monitors ? std::min(others, all - (*now.monitors - *base.monitors)) : others});
+        const double users = now.monitors && base.monitors
+                                 ? std::min(others + now.ownDuring, all - (*now.monitors - *base.monitors))
+                                 : others;
+        spans.push_back({base.at, now.at, others, users});
     }
     return spans;
 }

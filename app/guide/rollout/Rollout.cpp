@@ -240,6 +240,8 @@ void Rollout::count(const ClusterState &state)
             !state.file->kubernetes && down.holds() && down.at)
             m_seenStopped[target->settings.name] = *down.at;
         OwnRequests &own = m_own[target->settings.name];
+        const auto scrape = target->facts.outcomes.find(u"metrics"_s);
+        double ownDuring = 0;
         for (const auto &[probe, outcome] : target->facts.outcomes) {
             // Metrics have a port of their own, where nobody counts.
             const auto spec = target->facts.specs.find(probe);
@@ -248,6 +250,9 @@ void Rollout::count(const ClusterState &state)
                 (spec->second->kind == ProbeInfo::Kind::Http || spec->second->kind == ProbeInfo::Kind::WebSocket);
             if (isCounted && std::exchange(own.last[probe], outcome.at) != outcome.at)
                 ++own.count;
+            if (isCounted && scrape != target->facts.outcomes.end() &&
+                outcome.at > scrape->second.at - scrape->second.latency)
+                ++ownDuring;
         }
         const MetricsFact *metrics = current(target->facts.metrics);
         if (!metrics || !metrics->httpRequests)
@@ -257,7 +262,8 @@ void Rollout::count(const ClusterState &state)
             continue;
         if (!samples.empty() && samples.back().requests > *metrics->httpRequests)
             samples.clear(); // another process counts from nothing
-        samples.push_back({target->facts.metrics->at, *metrics->httpRequests, own.count, metrics->monitorRequests});
+        samples.push_back(
+            {target->facts.metrics->at, *metrics->httpRequests, own.count, metrics->monitorRequests, ownDuring});
         if (samples.size() > MostSamples)
             samples.erase(samples.begin());
     }

@@ -424,6 +424,19 @@ TEST_F(GateTest, DrainedCountsRequestsOfOthers)
     EXPECT_TRUE(m_evidence.contains(u"12")) << "open WebSockets are shown: " << m_evidence.toStdString();
 }
 
+TEST_F(GateTest, OwnRequestsThatTheNodeHasNotCountedYetHideNoUsers)
+{
+    begin();
+    sweep(4);
+    std::vector<RequestSample> &samples = m_requests[u"app2"_s];
+    for (std::size_t i = 0; i < samples.size(); ++i)
+        samples[i] = {.at = samples[i].at, .requests = 5.0 * double(i), .own = 0, .monitors = 0};
+    samples.back().own = samples.back().ownDuring = 20;
+    EXPECT_EQ(verdict(GateKind::Drained), NotYet);
+    samples.back().ownDuring = 0;
+    EXPECT_EQ(verdict(GateKind::Drained), Holds) << "all were this program's";
+}
+
 TEST_F(GateTest, GoroutinesAndClocksFollowTheWatch)
 {
     begin();
