@@ -173,9 +173,9 @@ void addOwnServices(CommandList &list, const ProductProfile &profile)
         const QString newest =
             uR"(f=$({sudo}find %1/ -maxdepth 1 -name '%2' | sort | tail -n 1) && [ -n "$f" ] && )"_s.arg(
                 path.section(u'/', 0, -2), path.section(u'/', -1));
-        HostCommand &command =
-            list.addLog(name, name + u".log"_s, u"newest part of the log of "_s + name,
-                        path.contains(u'*') ? newest + uR"({sudo}tail -c %1 "$f")"_s : u"{sudo}tail -c %1 "_s + path);
+        HostCommand &command = list.addLog(name, name + u".log"_s, u"newest part of the log of "_s + name,
+                                           path.contains(u'*') ? QString(newest + uR"({sudo}tail -c %1 "$f")"_s)
+                                                               : QString(u"{sudo}tail -c %1 "_s + path));
         command.isOptional = command.isAddition = true;
     }
 }

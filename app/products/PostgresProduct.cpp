@@ -27,8 +27,9 @@ class PostgresProduct final : public Product
         const std::shared_ptr<ProbeSpec> spec = target.connect(u"status"_s, 0, target.settings.url.port(), 0);
         std::get<TcpRequest>(spec->request).session = std::make_shared<postgres::StatusSession>(std::move(access));
         // The watch gives a server in a container another session, because that takes ssh.
-        spec->endpoint = target.settings.isReadInContainer() ? u"psql in "_s + target.settings.install.service
-                                                             : u"PostgreSQL "_s + target.settings.url.authority();
+        spec->endpoint = target.settings.isReadInContainer()
+                             ? QString(u"psql in "_s + target.settings.install.service)
+                             : QString(u"PostgreSQL "_s + target.settings.url.authority());
         spec->isPrimary = true;
         return {spec};
     }
