@@ -101,11 +101,11 @@ void ReleasesCommand::take(const QString &product, const Result<std::vector<Rele
         !m_wish.products.isEmpty() && (servesAll || (!news && news.error().code == ReleaseFeed::OtherProduct));
     Error failure = news ? Error() : news.error();
     if (!news && servesAll) {
+        m_hasFailed = true;
         failure.message = u"%1's releases were not updated: %2"_s.arg(profileOf(product).displayName, failure.message);
         if (hasNext || !m_news.empty())
             complain(m_terminal.errors, failure.message);
     }
-    m_hasFirstFailed = m_hasFirstFailed || (!news && servesAll && hasNext);
     if (hasNext)
         QTimer::singleShot(0, this, &ReleasesCommand::updateNext); // deferred, because it replaces the caller
     else
@@ -161,7 +161,7 @@ void ReleasesCommand::finish(const Result<QString> &product)
     if (!loaded.value().complaint.isEmpty())
         complain(m_terminal.errors, loaded.value().complaint);
     print(loaded.value().data);
-    Q_EMIT finished(m_hasFirstFailed ? ExitUnknown : 0);
+    Q_EMIT finished(m_hasFailed ? ExitUnknown : 0);
 }
 
 void ReleasesCommand::interrupt()

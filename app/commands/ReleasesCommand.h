@@ -37,7 +37,7 @@ private:
     Terminal m_terminal;
     std::unique_ptr<ReleaseUpdate> m_update;
     std::vector<std::pair<QString, std::vector<Release>>> m_news; ///< of the products that were updated
-    bool m_hasFirstFailed = false; ///< scripts rely on the exit status for Mattermost's feed
+    bool m_hasFailed = false;                                     ///< for any product
     bool m_isFinished = false;
 };
 

@@ -70,7 +70,7 @@ TEST_F(Releases, AnUpdateReadsGitLabsToo)
     EXPECT_EQ(line->latest.patch, line->described.value_or(Version()).patch + 100);
 
     ASSERT_TRUE(QFile::remove(mirror.filePath(u"gitlab"_s)));
-    EXPECT_EQ(update(u"{product}"_s), "0 mattermost: mattermost");
+    EXPECT_EQ(update(u"{product}"_s), "3 mattermost: mattermost");
     EXPECT_THAT(errors.toStdString(), testing::HasSubstr("GitLab's releases were not updated"));
 }
 
