@@ -33,6 +33,25 @@ bool isBeyondOneServer(const ClusterState &state, QLatin1StringView id)
     return id.startsWith("cluster."_L1) || id.startsWith("same."_L1) || std::ranges::count(OfPeers, id) > 0;
 }
 
+Check checkOf(const AuditRow &row, const AuditInput &input, unsigned blocks)
+{
+    Verdict verdict = row.judge(input);
+    Check check;
+    check.id = QLatin1StringView(row.id);
+    check.result = verdict.result;
+    check.message = std::move(verdict.message);
+    check.evidence = std::move(verdict.evidence);
+    check.nodes = std::move(verdict.nodes);
+    // The sources are Mattermost's documents and mean nothing for other products.
+    if (profileOf(input.file().product).hasSettingsAudit)
+        check.source = u"%1: %2"_s.arg(QString::fromUtf8(row.source.page), QString::fromUtf8(row.source.heading));
+    check.isBlocking = (row.blocks & blocks) != 0;
+    check.isOffline = row.isOffline;
+    if (row.remedy.one && check.result >= Check::Result::Warn)
+        check.remedy = input.phrases().say(row.remedy, {});
+    return check;
+}
+
 std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, const Wording &wording,
                          unsigned matters, unsigned blocks, const QString &absent = {})
 {
@@ -57,31 +76,16 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
                 continue;
             if (matters == 0) // a procedure must know of every node; a comparison needs two
                 input.setAsideDown(rows.data() == samenessChecks().data() ? 2 : 1);
-            Verdict verdict = row.judge(input);
-            Check check;
-            check.id = id;
-            check.result = verdict.result;
-            check.message = std::move(verdict.message);
-            check.evidence = std::move(verdict.evidence);
-            check.nodes = std::move(verdict.nodes);
-            // The sources are Mattermost's documents and mean nothing for other products.
-            if (hasSettingsAudit)
-                check.source =
-                    u"%1: %2"_s.arg(QString::fromUtf8(row.source.page), QString::fromUtf8(row.source.heading));
-            check.isBlocking = (row.blocks & blocks) != 0;
-            check.isOffline = row.isOffline;
-            if (row.remedy.one && check.result >= Check::Result::Warn)
-                check.remedy = input.phrases().say(row.remedy, {});
-            checks.push_back(std::move(check));
+            checks.push_back(checkOf(row, input, blocks));
         }
     }
     if (matters != 0)
         return checks;
-    // Worded again, so that it does not repeat the checks after it. Scripts rely on its result and codes.
+    // Judged again, without what the checks after it have reported: one fault fails one check.
     input.setTold(checks);
     const auto row =
         std::ranges::find(nodeChecks(), OpenProblems, [](const AuditRow &each) { return QLatin1StringView(each.id); });
-    std::ranges::find(checks, OpenProblems, &Check::id)->message = row->judge(input).message;
+    *std::ranges::find(checks, OpenProblems, &Check::id) = checkOf(*row, input, blocks);
     std::ranges::move(valueChecks(input), std::back_inserter(checks));
     return checks;
 }

@@ -142,13 +142,13 @@ void AuditInput::setTold(const std::vector<Check> &checks)
 {
     for (const Check &check : checks) {
         if (check.evidence.contains(u"finding") && check.result >= Grade::Warn)
-            m_told.append(check.message);
+            m_told.insert(check.message, check.result);
     }
 }
 
-bool AuditInput::isTold(const Finding &finding) const
+bool AuditInput::isTold(const Finding &finding, Check::Result result) const
 {
-    return !m_told.isEmpty() && m_told.contains(m_wording.message(file(), finding));
+    return !m_told.isEmpty() && m_told.value(m_wording.message(file(), finding), Grade::Pass) >= result;
 }
 
 void Tally::add(const TargetState &node, Grade result, const QString &shown, const QJsonValue &seen)

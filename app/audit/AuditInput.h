@@ -52,7 +52,8 @@ public:
     bool isSetAside(const Finding &finding) const;
     /// The findings that these checks have as their verdict then count as told.
     void setTold(const std::vector<Check> &checks);
-    bool isTold(const Finding &finding) const;
+    /// Whether a check reports it with this result, or a worse one.
+    bool isTold(const Finding &finding, Check::Result result) const;
 
     const ClusterState &state() const { return m_state; }
     const ClusterFile &file() const { return *m_state.file; }
@@ -80,7 +81,7 @@ private:
     Phrases m_phrases;
     std::vector<const TargetState *> m_nodes;
     std::vector<TargetId> m_setAside;
-    QStringList m_told; ///< messages
+    QHash<QString, Check::Result> m_told; ///< by message
 };
 
 /// Combines per-node results into one verdict. The worst result counts, and the message names the nodes.

@@ -370,23 +370,29 @@ Verdict NodeChecks::findings(const AuditInput &input)
     Grade result = Grade::Pass;
     QStringList codes;
     QStringList clauses;
+    bool isAnyTold = false;
     for (const Finding &finding : state.findings) {
         if (finding.isPlanned || finding.severity == Severity::Info || input.isSetAside(finding))
             continue;
-        result = std::max(result, finding.severity == Severity::Critical  ? Grade::Fail
-                                  : finding.severity == Severity::Warning ? Grade::Warn
-                                                                          : Grade::Unknown);
+        const Grade grade = finding.severity == Severity::Critical  ? Grade::Fail
+                            : finding.severity == Severity::Warning ? Grade::Warn
+                                                                    : Grade::Unknown;
+        if (input.isTold(finding, grade)) {
+            isAnyTold = true;
+            continue;
+        }
+        result = std::max(result, grade);
         if (codes.contains(codeName(finding.code)))
             continue;
         codes.append(codeName(finding.code));
-        if (!input.isTold(finding))
-            clauses.append(clausesWithCause(FindingText(input.phrases(), finding, finding.targets)).value(0));
+        clauses.append(clausesWithCause(FindingText(input.phrases(), finding, finding.targets)).value(0));
     }
     if (result == Grade::Pass && (state.isFirstSweep || state.isOffline || state.targets.empty()))
         return input.unknown(Needs::Answer, {QT_TR_NOOP("not every target has been checked yet")});
     const QJsonObject evidence{{u"codes"_s, QJsonArray::fromStringList(codes)}};
-    if (result != Grade::Pass && clauses.isEmpty())
-        return input.say(result, {QT_TR_NOOP("there are open problems, which other checks describe")}, {}, evidence);
+    if (result == Grade::Pass && isAnyTold)
+        return input.say(result, {QT_TR_NOOP("there are no open problems beyond those that other checks report")}, {},
+                         evidence);
     if (result == Grade::Pass && !input.setAside().empty())
         return input.say(result, {QT_TR_NOOP("not counting {nodes}, the cluster has no open problems")},
                          {{"nodes", input.phrases().names(input.setAside())}}, evidence);

@@ -233,9 +233,9 @@ TEST(Audit, AFindingIsDescribedOnlyByTheCheckThatIsAboutIt)
         scenario.fact<MembershipFact>(node, "cluster.status").members[1].configHash = u"h1"_s;
     EXPECT_EQ(scenario.check(u"same.configuration"_s).result, Fail);
     const Check open = scenario.check(u"nodes.findings"_s);
-    EXPECT_EQ(open.result, Fail);
-    EXPECT_EQ(open.evidence[u"codes"].toArray(), QJsonArray{u"config.mismatch"_s});
-    EXPECT_EQ(open.message.toStdString(), "There are open problems, which other checks describe.");
+    EXPECT_EQ(open.result, Pass);
+    EXPECT_EQ(open.evidence[u"codes"].toArray(), QJsonArray());
+    EXPECT_EQ(open.message.toStdString(), "There are no open problems beyond those that other checks report.");
 
     scenario.fact<HealthFact>(3, "ping").components[0].ok = false;
     const Check others = scenario.check(u"nodes.findings"_s);
