@@ -104,7 +104,7 @@ int exitStatus(const InventoryComparison &comparison)
 {
     if (!comparison.differences.empty())
         return 1;
-    return comparison.lacksNodes || comparison.compared.isEmpty() ? ExitUnknown : 0;
+    return comparison.isIncomplete || comparison.compared.isEmpty() ? ExitUnknown : 0;
 }
 
 QJsonObject comparisonJson(const InventoryComparison &comparison)

@@ -332,7 +332,7 @@ private:
             m_kept += memoryOf(node.settings);
             node.settingsPath = file.path;
         } else if (!settings.isUndefined() && file.status == BundleFile::Status::Ok) {
-            m_facts.unread.append(file.path + u": it is cut off, or is not a JSON object"_s);
+            m_facts.unread.append(file.path + u": "_s + jsonFaultIn(contentOf(m_content, file.path)));
         }
     }
 

@@ -4,6 +4,7 @@
 
 #include "base/JsonReading.h"
 #include "base/TypedText.h"
+#include "cluster/JsonPositions.h"
 #include "logs/PrintedLines.h"
 
 #include <QRegularExpression>
@@ -54,6 +55,16 @@ QByteArray jsonObjectIn(const QByteArray &bytes)
     lines.take(text);
     lines.finish();
     return objectIn(printed);
+}
+
+QString jsonFaultIn(const QByteArray &bytes)
+{
+    const QByteArray text = asUtf8(bytes);
+    const std::optional<JsonPositions::Fault> fault = JsonPositions(text).syntaxFault();
+    if (!fault)
+        return u"it is not a JSON object"_s;
+    const auto [line, column] = JsonPositions::lineColumn(text, fault->offset);
+    return u"line %1, column %2: %3"_s.arg(line).arg(column).arg(fault->message);
 }
 
 QString unreadSummary(const QStringList &lines)

@@ -21,6 +21,8 @@ enum class LooseKind {
 LooseKind looseKindOf(QIODevice &device);
 /// The JSON object in a file, in UTF-8, without what tools printed around it. Empty if there is no whole one.
 QByteArray jsonObjectIn(const QByteArray &bytes);
+/// Why `jsonObjectIn()` finds none, with the line and column if the syntax is wrong.
+QString jsonFaultIn(const QByteArray &bytes);
 /// Many lines of the form `path: reason` as one, with a few paths for each reason.
 QString unreadSummary(const QStringList &lines);
 

@@ -36,7 +36,7 @@ public:
         m_columns = having({}, Reason::NothingKnown, [](const NodeInventory &node) {
             return !node.version.isEmpty() || node.hasSettings() || !node.reported.isEmpty();
         });
-        m_result.lacksNodes = m_result.lacksNodes || (given > 1 && m_columns.size() < given);
+        m_result.isIncomplete = m_result.isIncomplete || (given > 1 && m_columns.size() < given);
         if (m_columns.size() < 2) {
             if (!m_columns.empty() && subject.isEmpty())
                 omit({}, Reason::NoCounterpart, {m_columns.front().label});
@@ -64,7 +64,7 @@ public:
     void addUnpaired(const QString &name)
     {
         omit({}, Reason::NoCounterpart, {name});
-        m_result.lacksNodes = true;
+        m_result.isIncomplete = true;
     }
 
     InventoryComparison take() { return std::move(m_result); }
@@ -225,6 +225,10 @@ private:
     {
         having(Kind::Setting, Reason::Unread,
                [](const NodeInventory &node) { return node.config || !node.file.file.isEmpty(); });
+        m_result.isIncomplete |= std::ranges::any_of(m_columns, [](const Column &column) {
+            const NodeInventory &node = *column.node;
+            return !node.hasSettings() && (profileOf(node.product).hasClientConfig || !node.file.file.isEmpty());
+        });
         const std::size_t before = m_result.differences.size();
         QStringList hidden;
         for (const QString &key : settingKeys(isOneMachine)) {

@@ -34,8 +34,8 @@ struct InventoryComparison
 
     std::vector<Difference> differences;
     std::vector<Omission> omissions;
-    QStringList compared;    ///< nodes
-    bool lacksNodes = false; ///< one that should have been compared was not
+    QStringList compared;      ///< nodes
+    bool isIncomplete = false; ///< a node, or all of its settings, should have been compared and was not
 };
 
 /// Compares the software of each product and the settings of each role, without those that are expected to differ.

@@ -70,6 +70,27 @@ TEST(Compare, DoesNotCallTheSameWhatItCannotSee)
         ComparedDemo({u"--demo"_s, u"--fault=token-of-viewer"_s}, 0).omissions.contains("JobSettings.RunScheduler"));
 }
 
+TEST(Compare, WithoutATokenNothingIsKnownToBeTheSame)
+{
+    const DemoProgram demo;
+    QFile file(demo.file());
+    ASSERT_TRUE(file.open(QFile::ReadWrite));
+    QJsonObject cluster = QJsonDocument::fromJson(file.readAll()).object();
+    cluster.remove(u"token");
+    cluster.remove(u"canary");
+    ASSERT_TRUE(file.resize(0) && file.write(QJsonDocument(cluster).toJson()) > 0 && file.flush());
+    EXPECT_TRUE(Compared({demo.file()}, 3).omissions.contains("setting"));
+}
+
+TEST(Compare, NamesTheLineOfAMistakeInAConfiguration)
+{
+    const QTemporaryDir packet;
+    writePacketNode(packet, u"app1"_s, R"({"SqlSettings": {"Trace": false}})");
+    writePacketNode(packet, u"app2"_s, "{\"SqlSettings\": {\n  \"Trace\": false,\n}}");
+    const Compared nodes({packet.path()}, 3);
+    EXPECT_TRUE(nodes.errors.contains("sanitized_config.json: line 3, column 1: ")) << nodes.errors.toStdString();
+}
+
 TEST(Compare, ShowsWhatChangedSinceABundle)
 {
     DemoProgram demo;
