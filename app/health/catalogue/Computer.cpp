@@ -23,6 +23,9 @@ public:
     {
         if (s.has(u"probes"))
             return withUnknown(s, s.say({QT_TR_NOOP("this computer cannot send some requests to {nodes} ({detail})")}));
+        if (s.has(u"repeated"))
+            return s.say({QT_TR_NOOP(
+                "the cluster file gives {repeated} the address of another node, so nothing is checked there")});
         if (s.has(u"throughProxy"))
             return s.say({QT_TR_NOOP("this computer cannot reach {nodes}, while the public address answers")});
         const QString reason = ownTlsReason(s);
@@ -103,6 +106,8 @@ public:
     };
     static Steps pathAdvice(const AdviceContext &s)
     {
+        if (s.has(u"repeated"))
+            return settings;
         if (s.node().isReadInContainer())
             return container;
         if (s.has(u"throughProxy"))

@@ -389,6 +389,16 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
     }
 }
 
+/// A node with the address of another is not asked, so nothing is known of it.
+static void ruleRepeatedAddress(const RuleInput &input, Findings &findings)
+{
+    QJsonArray names;
+    for (const Node &node : input.file->repeatedNodes)
+        names.append(node.name);
+    if (!names.isEmpty())
+        findings.add(Code::SelfPath, {}, QJsonObject{{u"repeated"_s, names}}, u"repeated"_s);
+}
+
 static void ruleCertificateExpires(const RuleInput &input, Findings &findings)
 {
     for (const TargetInput &target : input.targets) {
@@ -450,7 +460,8 @@ static void ruleRestarting(const RuleInput &input, Findings &findings)
 
 std::span<const Rule> reachabilityRules()
 {
-    static constexpr Rule rules[] = {ruleUnreachable, ruleTls, ruleOwnPath, ruleCertificateExpires, ruleRestarting};
+    static constexpr Rule rules[] = {ruleUnreachable,        ruleTls,       ruleOwnPath, ruleRepeatedAddress,
+                                     ruleCertificateExpires, ruleRestarting};
     return rules;
 }
 

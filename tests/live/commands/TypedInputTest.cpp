@@ -148,15 +148,17 @@ TEST_F(TypedInput, OptionsAreReadAsPeopleTypeThem)
     EXPECT_EQ(VirtualCommand({u"check"_s, u"--demo"_s, u"--product"_s, u"GitLab"_s}).status(), 0);
 }
 
-TEST_F(TypedInput, ARepeatedAddressAndAnUnknownCodeOnlyWarn)
+TEST_F(TypedInput, ARepeatedAddressIsUnknownAndAnUnknownCodeOnlyWarns)
 {
     serve();
     QJsonArray nodes = cluster.value(u"nodes").toArray();
     nodes.insert(1, QJsonObject{{u"name"_s, u"again"_s}, {u"url"_s, nodes.at(0)[u"url"].toString()}});
     cluster.insert(u"nodes"_s, nodes);
     cluster.insert(u"rules"_s, QJsonObject{{u"severity"_s, QJsonObject{{u"node.gone"_s, u"info"_s}}}});
-    EXPECT_EQ(run(u"check"_s), 0);
+    EXPECT_EQ(run(u"check"_s), 3);
     EXPECT_EQ(report.value(u"nodes").toArray().size(), 3);
+    EXPECT_THAT(report.value(u"verdict").toString().toStdString(),
+                HasSubstr("gives again the address of another node"));
     for (const QString &command : {u"check"_s, u"trust"_s}) {
         run(command);
         EXPECT_FALSE(report.isEmpty());
