@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogIndex.h"
 
+#include "logs/LogTime.h"
 #include "redaction/Redaction.h"
 
 namespace rollcall {
@@ -27,15 +28,20 @@ qint64 LogIndex::end() const
     return timed == 0 ? 0 : (*this)[timed - 1].at;
 }
 
-QStringList LogIndex::filesWithoutZone() const
+QMap<QString, QStringList> LogIndex::filesWithoutZone() const
 {
-    QStringList names;
-    int last = -1;
-    for (const LogEntry &entry : stored) {
-        if (entry.lacksZone && std::exchange(last, entry.file) != entry.file)
-            names.append(files[entry.file]);
+    QMap<QString, QStringList> names;
+    std::vector<bool> isListed(std::size_t(files.size()));
+    LogTexts reader(*this);
+    for (std::size_t row = 0; row < size(); ++row) {
+        const LogEntry &entry = (*this)[row];
+        if (!entry.lacksZone || isListed[entry.file])
+            continue;
+        isListed[entry.file] = true;
+        names[logtime::unclearZoneIn(reader.text(row))].append(files[entry.file]);
     }
-    names.removeDuplicates();
+    for (QStringList &each : names)
+        each.removeDuplicates();
     return names;
 }
 

@@ -5,6 +5,7 @@
 #include "logs/LogBlocks.h"
 #include "logs/LogPhrases.h"
 
+#include <QMap>
 #include <QStringList>
 #include <deque>
 #include <map>
@@ -77,8 +78,8 @@ struct LogIndex
     std::size_t rowAt(qint64 at) const;
     /// The time of the newest entry that has one.
     qint64 end() const;
-    /// The files with times whose zone is unknown.
-    QStringList filesWithoutZone() const;
+    /// The files with times whose zone is unknown, by the name that they give it. That is empty if they give none.
+    QMap<QString, QStringList> filesWithoutZone() const;
 };
 using LogIndexPtr = std::shared_ptr<const LogIndex>;
 

@@ -5,6 +5,8 @@
 #include "base/Utc.h"
 #include "logs/LogBytes.h"
 
+#include <QRegularExpression>
+#include <algorithm>
 #include <chrono>
 #include <cmath>
 
@@ -74,16 +76,27 @@ std::optional<int> zoneOf(QByteArrayView text)
                                                   : 0;
         return (text.front() == '-' ? -1 : 1) * (numberAt(text, 1, 2) * 60 + minutes);
     }
-    // Not CST, IST or PST, which each stand for several zones.
+    // The abbreviations of the time zone database, apart from those in unclearZoneIn().
+    // clang-format off
     static constexpr std::pair<std::string_view, int> names[]{
-        {"Z", 0},   {"UTC", 0}, {"GMT", 0}, {"CET", 1},  {"CEST", 2}, {"EET", 2}, {"EEST", 3},
-        {"MSK", 3}, {"JST", 9}, {"KST", 9}, {"EST", -5}, {"EDT", -4}, {"PDT", -7}};
+        {"ACDT", 630}, {"ACST", 570}, {"ADT", -180}, {"AEDT", 660}, {"AEST", 600}, {"AKDT", -480}, {"AKST", -540},
+        {"AST", -240}, {"AWST", 480}, {"BST", 60}, {"CAT", 120}, {"CEST", 120}, {"CET", 60}, {"ChST", 600},
+        {"EAT", 180}, {"EDT", -240}, {"EEST", 180}, {"EET", 120}, {"EST", -300}, {"GMT", 0}, {"HDT", -540},
+        {"HKT", 480}, {"HST", -600}, {"IDT", 180}, {"JST", 540}, {"KST", 540}, {"MDT", -360}, {"MEST", 120},
+        {"MET", 60}, {"MSK", 180}, {"MST", -420}, {"NDT", -150}, {"NST", -210}, {"NZDT", 780}, {"NZST", 720},
+        {"PDT", -420}, {"PKT", 300}, {"SAST", 120}, {"SST", -660}, {"UTC", 0}, {"WAT", 60}, {"WEST", 60}, {"WET", 0},
+        {"WIB", 420}, {"WIT", 540}, {"WITA", 480}, {"Z", 0}};
+    // clang-format on
+    static_assert(std::ranges::is_sorted(names));
     const std::string_view word(text.begin(), std::ranges::find_if_not(text, isLetter));
-    for (const auto &[name, hours] : names) {
-        if (word == name)
-            return hours * 60;
-    }
-    return std::nullopt;
+    const auto *name = std::ranges::lower_bound(names, word, {}, &std::pair<std::string_view, int>::first);
+    return name != std::end(names) && name->first == word ? std::optional(name->second) : std::nullopt;
+}
+
+QString unclearZoneIn(QByteArrayView text)
+{
+    static const QRegularExpression zone(QStringLiteral(R"(\d:\d\d:\d\d(?:[.,]\d+)? ?(CDT|CST|IST|PST)\b)"));
+    return zone.match(QString::fromLatin1(headOf(text, 300))).captured(1);
 }
 
 qint64 dateIn(QByteArrayView text, bool *hasZone, qsizetype *after)

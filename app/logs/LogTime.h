@@ -26,6 +26,8 @@ qint64 syslogTime(QByteArrayView text, qint64 latest, qsizetype *after);
 qint64 dayFirstTime(QByteArrayView text, bool *hasZone);
 /// The zone at the start of the text, in minutes east of UTC: ` +02:00`, `-0500`, `Z`, `CEST`.
 std::optional<int> zoneOf(QByteArrayView text);
+/// The zone after a time near the start of a line, if it stands for several, as `CST` does for Chicago and Shanghai.
+QString unclearZoneIn(QByteArrayView text);
 /// Invalid for 0.
 QDateTime utcOf(qint64 at);
 /// ISO 8601; empty for 0.

@@ -100,10 +100,15 @@ QStringList LogCoverage::notes() const
              {"total", QString::number(m_index.size())},
              {"place",
               u"%1:%2"_s.arg(m_index.files[m_index[*m_example].file], QString::number(m_index[*m_example].line))}}));
-    if (const QStringList files = m_index.filesWithoutZone(); !files.isEmpty())
-        all.append(
-            phrases().say({QT_TRANSLATE_NOOP("Wording", "UTC is assumed for the times without a zone in {files}")},
-                          {{"files", plainText(files.join(u", "), 300)}}));
+    const QMap<QString, QStringList> unzoned = m_index.filesWithoutZone();
+    for (const auto &[zone, files] : unzoned.asKeyValueRange())
+        all.append(phrases().say(
+            {zone.isEmpty()
+                 ? QT_TRANSLATE_NOOP("Wording", "UTC is assumed for the times without a zone in {files}")
+                 : QT_TRANSLATE_NOOP(
+                       "Wording",
+                       "{zone} stands for several time zones, so the times in {files} are not converted to UTC")},
+            {{"zone", zone}, {"files", plainText(files.join(u", "), 300)}}));
     return all;
 }
 
