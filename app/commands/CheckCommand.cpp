@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/CheckCommand.h"
 
+#include "cluster/RuleSettings.h"
 #include "commands/PlainReport.h"
 #include "diagnosis/Report.h"
 #include "watch/LogTails.h"
@@ -21,7 +22,7 @@ static auto outcomeOf(const ClusterState &state)
         if (finding.code == Code::AnswerUnexpected || finding.code == Code::AnswerMalformed)
             outcome.emplace_back(finding.code, Severity::Warning, finding.targets);
         else if (finding.code != Code::GoroutinesAbovePeers && finding.code != Code::GoroutinesWaiting &&
-                 finding.code != Code::ProxyMisconfigured)
+                 finding.code != Code::ProxyMisconfigured && familyOf(finding.code) != Family::Logs)
             outcome.emplace_back(finding.code, finding.severity, finding.targets);
     }
     std::ranges::sort(outcome); // the findings are in the order of their severity
@@ -41,12 +42,15 @@ static QMap<QString, bool> failuresAtProxy(const ClusterState &state)
 
 OptionRows CheckCommand::options()
 {
-    return clusterOptions({{"logs"_L1, {}, "also read the end of each node's log; may take one more timeout"_L1}});
+    return clusterOptions({{"logs"_L1, {}, "ask for access to the logs, and wait one more timeout for them"_L1},
+                           {"no-logs"_L1, {}, "read only the logs of nodes that are in trouble"_L1}});
 }
 
 Result<CommandMaker> CheckCommand::readArguments(CommandArguments &arguments)
 {
-    const Wish wish{arguments.isSet(u"logs"_s)};
+    const Wish wish{.readsLogs = !arguments.isSet(u"no-logs"_s), .awaitsLogs = arguments.isSet(u"logs"_s)};
+    if (wish.awaitsLogs && !wish.readsLogs)
+        return usageError(u"give either --logs or --no-logs"_s);
     if (const Result<void> cluster = arguments.readCluster(arguments.paths()); !cluster)
         return cluster.error();
     return MakerOf<CheckCommand>::with(wish);
@@ -68,7 +72,7 @@ Result<void> CheckCommand::start()
     for (Inspector *inspector : m_engine->watch().findChildren<Inspector *>())
         connect(&m_engine->watch(), &Watch::answered, inspector, &Inspector::lookAhead);
     if (!m_wish.isSilent)
-        m_question = TrustQuestion::ask(m_engine->awaited(m_wish.readsLogs), m_engine->agreements(), m_invocation,
+        m_question = TrustQuestion::ask(m_engine->awaited(m_wish.awaitsLogs), m_engine->agreements(), m_invocation,
                                         m_terminal, [this](bool) { begin(); });
     if (!m_question)
         begin();
@@ -97,12 +101,12 @@ bool CheckCommand::inspect()
     m_round = watch.state();
     const TimePoint now = m_engine->clock().now();
     Milliseconds left = watch.file().timeout + 2 * Margin;
-    if (m_wish.readsLogs)
-        watch.logs().readAll();
-    else
+    if (!m_wish.awaitsLogs)
         left = std::min(left, std::chrono::duration_cast<Milliseconds>(m_deadline - now) - Margin);
     if (left <= Milliseconds::zero())
         return false;
+    if (m_wish.awaitsLogs || (m_wish.readsLogs && watch.file().rules->investigate))
+        watch.logs().readAll();
     m_engine->limit().startAt(now + left);
     for (Inspector *inspector : watch.findChildren<Inspector *>()) {
         if (!inspector->lookOnce())
@@ -137,7 +141,7 @@ bool CheckCommand::followAccessLog()
     if (failures == failuresAtProxy(*m_round))
         return false;
     const bool wasLookedInto = std::exchange(m_round, watch.state())->state >= State::Warning;
-    return isIdle && !wasLookedInto && !m_wish.readsLogs && inspect();
+    return isIdle && !wasLookedInto && !m_wish.awaitsLogs && inspect();
 }
 
 void CheckCommand::finish()
@@ -149,8 +153,8 @@ void CheckCommand::finish()
     m_engine->limit().stop();
     ClusterStatePtr state = m_engine->watch().state();
     // Answers age while the inspectors work, which must not change the result. Only what they find may.
-    if (!m_wish.readsLogs && (outcomeOf(*state) != outcomeOf(*m_round) ||
-                              (state->state == State::Unknown) != (m_round->state == State::Unknown)))
+    if (!m_wish.awaitsLogs && (outcomeOf(*state) != outcomeOf(*m_round) ||
+                               (state->state == State::Unknown) != (m_round->state == State::Unknown)))
         state = m_round;
     m_result = state;
     if (!m_wish.isSilent)

@@ -10,8 +10,9 @@ namespace rollcall {
 
 struct CheckWish
 {
-    bool readsLogs = false;
-    bool isSilent = false; ///< it neither asks nor prints; see CheckCommand::result()
+    bool readsLogs = true;   ///< where it has access, and within the round's time limit
+    bool awaitsLogs = false; ///< it asks for access to them, and gives them a timeout of their own
+    bool isSilent = false;   ///< it neither asks nor prints; see CheckCommand::result()
 };
 
 /// `rollcall check`: runs one round, then prints the verdict. The exit status is the cluster's state.

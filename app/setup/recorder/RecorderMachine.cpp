@@ -234,7 +234,7 @@ void RecorderMachine::addSight(std::vector<Line> &lines, const Answers &answers)
             {report[u"state"] == "ok"_L1 ? Mark::Passed : Mark::Warning, tr("Seen from there: %1").arg(verdict)});
     QStringList gaps;
     for (const QJsonValue each : report[u"coverage"].toArray()) {
-        if (!each[u"checked"].toBool() && each[u"aspect"] != "logs"_L1) // a watch reads them, unlike a check
+        if (!each[u"checked"].toBool())
             gaps << u"%1 (%2)"_s.arg(each[u"aspect"].toString(), each[u"reason"].toString());
     }
     if (!gaps.isEmpty())

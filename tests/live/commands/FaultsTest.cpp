@@ -31,7 +31,8 @@ TEST(Faults, ANodesLineStatesItsGoroutinesOnce)
 TEST(Faults, TheLogsShowADeadMailServer)
 {
     DemoProgram demo({u"--fault"_s, u"mail-down"_s});
-    Program check({u"check"_s, demo.file(), u"--logs"_s, u"--json"_s});
+    EXPECT_EQ(Program({u"check"_s, demo.file(), u"--no-logs"_s}).status(), 0);
+    Program check({u"check"_s, demo.file(), u"--json"_s});
     ASSERT_EQ(check.status(), 1);
     const QJsonArray problems = check.json().value(u"problems").toArray();
     ASSERT_EQ(problems.size(), 1);
@@ -42,7 +43,7 @@ TEST(Faults, TheLogsShowADeadMailServer)
 TEST(Faults, OneServerNamesItsDeadFileStoreAsAClusterDoes)
 {
     VirtualDemo demo(u"s3-down"_s, {.product = u"mattermost-free"_s});
-    VirtualCommand check(demo, {u"check"_s, u"--logs"_s, u"--json"_s});
+    VirtualCommand check(demo, {u"check"_s, u"--json"_s});
     ASSERT_EQ(check.status(), 2);
     EXPECT_THAT(check.json().value(u"headline").toString().toStdString(),
                 testing::HasSubstr("the S3 file store at s3.example.com refuses connections"));
