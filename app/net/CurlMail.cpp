@@ -7,7 +7,8 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-CurlMail::CurlMail(CURL *easy, const HttpRequest &request) : m_message(request.body), m_unsent(m_message)
+CurlMail::CurlMail(CURL *easy, const HttpRequest &request)
+    : m_message(request.body), m_unsent(m_message), m_to(request.mail->to)
 {
     const auto set = [easy](CURLoption option, auto value) { curl_easy_setopt(easy, option, value); };
     const MailEnvelope &mail = *request.mail;
@@ -38,14 +39,25 @@ void CurlMail::rewind()
     m_unsent = m_message;
     m_reply.clear();
     m_isRefused = false;
+    m_refusals.clear();
+    m_refused.clear();
 }
 
 void CurlMail::hear(QByteArrayView line)
 {
+    const bool isRefusal = line.startsWith('4') || line.startsWith('5');
+    // The replies just before the request for the message are those to the recipients, in their order.
+    const qsizetype first = m_refusals.size() - m_to.size();
+    for (qsizetype i = 0; line.startsWith("354 ") && first >= 0 && i < m_to.size(); ++i) {
+        if (m_refusals[first + i])
+            m_refused.append(m_to[i]);
+    }
+    if (line.size() < 4 || line[3] != '-')
+        m_refusals.append(isRefusal);
     if (m_isRefused || line.startsWith("221"))
         return;
     m_reply = line.toByteArray().trimmed();
-    m_isRefused = line.startsWith('4') || line.startsWith('5');
+    m_isRefused = isRefusal;
 }
 
 QString CurlMail::failure(CURLcode code) const

@@ -22,6 +22,8 @@ public:
     void hear(QByteArrayView line);
     /// The server's first refusal, else its last reply.
     const QByteArray &reply() const { return m_reply; }
+    /// The recipients that the server refused, although it asked for the message.
+    const QStringList &refused() const { return m_refused; }
     /// Why the mail was not taken; empty if the reason is not specific to mail.
     QString failure(CURLcode code) const;
 
@@ -32,6 +34,9 @@ private:
     QByteArrayView m_unsent;
     QByteArray m_reply;
     bool m_isRefused = false;
+    QStringList m_to;
+    QList<bool> m_refusals; ///< for each reply so far
+    QStringList m_refused;
     curl_slist *m_recipients = nullptr;
 };
 
