@@ -72,7 +72,7 @@ TEST(Compare, DoesNotCallTheSameWhatItCannotSee)
 
 TEST(Compare, WithoutATokenNothingIsKnownToBeTheSame)
 {
-    const DemoProgram demo;
+    DemoProgram demo;
     QFile file(demo.file());
     ASSERT_TRUE(file.open(QFile::ReadWrite));
     QJsonObject cluster = QJsonDocument::fromJson(file.readAll()).object();
