@@ -6,6 +6,7 @@
 #include "base/ChildEnvironment.h"
 #include "base/PlainText.h"
 #include "cluster/ExtraSettings.h"
+#include "net/PrivateNetwork.h"
 #include "net/SystemProxy.h"
 #include "platform/BackgroundTask.h"
 #include "platform/Process.h"
@@ -123,13 +124,34 @@ Milliseconds retryAfterOf(const HttpResult &result, const QDateTime &now)
     return std::chrono::seconds(std::clamp<qint64>(date.isValid() ? now.secsTo(date) + 1 : text.toLongLong(), 0, 3600));
 }
 
+/// The agreement names only a proxy that the cluster file sets, so the system's gets nothing unencrypted.
+QString proxyOfChannel(const QUrl &url, const QString &httpProxy)
+{
+    return url.scheme() == "http"_L1 && httpProxy == "system"_L1 ? QString() : proxyFor(url, httpProxy);
+}
+
+/// The servers that Apprise would ask without TLS. Each of these schemes has a twin with TLS, which ends in `s`.
+QStringList plainHostsOf(const QString &appriseUrls)
+{
+    static const QRegularExpression Plain(
+        uR"(^(?:apprise|bark|emby|form|gotify|hassio|http|json|kodi|matrix|mmost|mqtt|ncloud|nctalk|ntfy|rocket|signal|)"
+        uR"(synology|xml)://(?:[^/]*@)?(\[[^\]]+\]|[^/:?]+\.[^/:?]+))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    QStringList hosts;
+    for (const QString &url : appriseUrls.split(u' '))
+        hosts << Plain.match(url).captured(1);
+    hosts.removeIf([](const QString &host) { return host.isEmpty() || host == "ntfy.sh"_L1; }); // always with TLS
+    return hosts;
+}
+
 QProcessEnvironment appriseEnvironment(const ChannelAccess &access, const QJsonObject &alert)
 {
     QProcessEnvironment environment = childEnvironment();
     environment.insert(u"APPRISE_URLS"_s, appriseUrlsOf(access, alert));
     environment.insert(u"PYTHONUTF8"_s, u"1"_s);
     if (access.httpProxy == "system"_L1) {
-        for (const char *name : {"http_proxy", "https_proxy", "no_proxy", "HTTPS_PROXY", "NO_PROXY"}) {
+        // Not http_proxy, which would see the secret; see proxyOfChannel().
+        for (const char *name : {"https_proxy", "no_proxy", "HTTPS_PROXY", "NO_PROXY"}) {
             if (qEnvironmentVariableIsSet(name))
                 environment.insert(QLatin1StringView(name), qEnvironmentVariable(name));
         }
@@ -147,7 +169,7 @@ AlertCall::AlertCall(const AlertMeans &means, ChannelAccess access, const QJsonO
     if (m_access.channel.isMail())
         mail(alert);
     else if (m_access.channel.kind == "apprise"_L1)
-        runApprise(means.folder, alert);
+        startApprise(means.folder, alert);
     else
         post(means.http, alert);
 }
@@ -177,7 +199,8 @@ std::shared_ptr<HttpRequest> AlertCall::requestFor(const QJsonObject &alert) con
     std::shared_ptr<HttpRequest> request = newRequest();
     const auto [url, body] = postOf(m_access, alert);
     request->url = url.adjusted(QUrl::RemoveUserInfo);
-    request->proxy = proxyFor(url, m_access.httpProxy);
+    request->proxy = proxyOfChannel(url, m_access.httpProxy);
+    request->isConfidential = true;
     if (!url.userInfo().isEmpty())
         request->secretHeaders.emplace_back(
             "Authorization",
@@ -214,6 +237,21 @@ void AlertCall::mail(const QJsonObject &alert)
         &m_context, [request, isWanted = std::weak_ptr(m_isWanted)] { return sendMailBlocking(request, isWanted); },
         [this](HttpResult &&result) { take(result); });
     giveUpAfter(2 * Timeout, u"the mail server did not confirm the message in time"_s);
+}
+
+void AlertCall::startApprise(const QString &folder, const QJsonObject &alert)
+{
+    QStringList hosts = plainHostsOf(appriseUrlsOf(m_access, alert));
+    if (hosts.isEmpty())
+        return runApprise(folder, alert);
+    if (const QString proxy = QUrl(m_access.httpProxy).host(); !proxy.isEmpty())
+        hosts << proxy;
+    m_hostCheck = std::make_unique<PrivateHostCheck>(hosts, Timeout, [this, folder, alert](const QString &refusal) {
+        if (refusal.isEmpty())
+            runApprise(folder, alert);
+        else
+            finish({false, QString(refusal).replace("https://"_L1, "a scheme with TLS, such as jsons://,"_L1)});
+    });
 }
 
 void AlertCall::runApprise(const QString &folder, const QJsonObject &alert)

@@ -45,6 +45,7 @@ private:
     std::shared_ptr<HttpRequest> requestFor(const QJsonObject &alert) const;
     void post(HttpClient &http, const QJsonObject &alert);
     void mail(const QJsonObject &alert);
+    void startApprise(const QString &folder, const QJsonObject &alert);
     void runApprise(const QString &folder, const QJsonObject &alert);
     void giveUpAfter(Milliseconds time, const QString &answer);
     void take(const HttpResult &result);
@@ -57,6 +58,7 @@ private:
     std::unique_ptr<HttpCall> m_call;
     std::unique_ptr<HttpCall> m_closingCall;
     std::shared_ptr<bool> m_isWanted = std::make_shared<bool>(true); ///< a mail is given up once this is gone
+    std::unique_ptr<QObject> m_hostCheck;
     std::unique_ptr<QProcess> m_process;
     std::unique_ptr<Timer> m_deadline;
 };

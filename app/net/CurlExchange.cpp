@@ -145,6 +145,8 @@ void CurlExchange::setFixedOptions()
     set(CURLOPT_QUICK_EXIT, 1L);
     set(CURLOPT_SSL_CTX_FUNCTION, &CurlExchange::onTlsContext);
     set(CURLOPT_SSL_CTX_DATA, static_cast<void *>(this));
+    set(CURLOPT_PREREQFUNCTION, &CurlExchange::onReadyToSend);
+    set(CURLOPT_PREREQDATA, static_cast<void *>(this));
     // A resumed session shows no certificate chain, so there would be nothing to verify.
     set(CURLOPT_SSL_SESSIONID_CACHE, 0L);
     set(CURLOPT_CAINFO, static_cast<char *>(nullptr)); // TlsSetup provides the roots
@@ -161,12 +163,21 @@ QString CurlExchange::setUp(std::shared_ptr<const HttpRequest> request)
     return m_isTls ? setTls(asked) : QString();
 }
 
+QString CurlExchange::hostBehindProxy() const
+{
+    if (!m_exposesSecret || m_request->proxy.isEmpty())
+        return {};
+    return m_request->connectTo.isEmpty() ? m_request->url.host() : splitHostPort(m_request->connectTo).first;
+}
+
 QString CurlExchange::setTarget(const HttpRequest &request)
 {
     const auto set = [this](CURLoption option, auto value) { curl_easy_setopt(m_easy, option, value); };
     const QUrl &url = request.url;
     const QString scheme = url.scheme();
     m_isTls = scheme == "https"_L1 || request.mail; // STARTTLS may follow
+    m_exposesSecret = !m_isTls && !isTunnel(request.proxy) &&
+                      (!request.secretHeaders.empty() || request.secretParameter || request.isConfidential);
     if (!url.isValid() || url.host().isEmpty() || (!m_isTls && scheme != "http"_L1))
         return u"the URL is not an http:// or https:// URL with a host"_s;
     if (!url.userInfo().isEmpty())
@@ -257,8 +268,6 @@ QString CurlExchange::setTls(const HttpRequest &request)
         return u"the pin is not sha256// and 44 characters of base64"_s;
     set(CURLOPT_SSL_VERIFYPEER, 1L); // calls TlsSetup::judge(), which also handles pins
     set(CURLOPT_SSL_VERIFYHOST, pin.isEmpty() ? 2L : 0L);
-    set(CURLOPT_PREREQFUNCTION, &CurlExchange::onReadyToSend);
-    set(CURLOPT_PREREQDATA, static_cast<void *>(this));
     // Not a real folder: onTlsContext() replaces whatever curl would load from it. But curl compares this option, and
     // so reuses a connection only for requests with the same trust settings.
     const auto setup = m_setups.of(request.tls);
@@ -306,9 +315,12 @@ CURLcode CurlExchange::onTlsContext(CURL *, void *context, void *self)
     return setup->fault().isNone() ? CURLE_OK : CURLE_SSL_CERTPROBLEM;
 }
 
-int CurlExchange::onReadyToSend(void *self, char *, char *, int, int)
+/// Runs before each request, also on a kept connection. With a proxy, `peer` is the proxy's address.
+int CurlExchange::onReadyToSend(void *self, char *peer, char *, int, int) // NOLINT(readability-non-const-parameter)
 {
     auto *exchange = static_cast<CurlExchange *>(self);
+    if (exchange->m_exposesSecret && !isPrivateAddress(QHostAddress(QString::fromLatin1(peer))))
+        return CURL_PREREQFUNC_ABORT;
     curl_tlssessioninfo *session = nullptr;
     if (curl_easy_getinfo(exchange->m_easy, CURLINFO_TLS_SSL_PTR, &session) == CURLE_OK && session &&
         session->backend == CURLSSLBACKEND_OPENSSL && session->internals)

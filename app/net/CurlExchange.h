@@ -4,6 +4,7 @@
 
 #include "net/BodyStream.h"
 #include "net/CurlMail.h"
+#include "net/PrivateNetwork.h"
 #include "net/TlsHandshake.h"
 
 #include <QHostAddress>
@@ -30,6 +31,8 @@ public:
     /// Identifies the address it connects to, for distributing hosts over multi handles: equal for all requests to that
     /// address.
     std::size_t place() const { return m_place; }
+    /// The host to which a proxy would pass a secret unencrypted; empty if there is none.
+    QString hostBehindProxy() const;
 
     /// Sets all options for `request`. Returns an error message for the user; empty if the request can be sent.
     QString setUp(std::shared_ptr<const HttpRequest> request);
@@ -55,6 +58,7 @@ public:
     std::size_t slot = 0;
     void *multi = nullptr;
     void *call = nullptr;
+    std::unique_ptr<PrivateHostCheck> hostCheck;
 
 private:
     class List
@@ -110,6 +114,7 @@ private:
     QString m_lastPeerAddress;
     QString m_lastLocalAddress;
     bool m_isTls = false;
+    bool m_exposesSecret = false; ///< neither TLS nor ssh protects it
     std::array<char, CURL_ERROR_SIZE> m_errorText{};
 
     HttpResult m_result;

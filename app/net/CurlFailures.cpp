@@ -76,6 +76,9 @@ void CurlExchange::explain(CURLcode code)
     case CURLE_SSL_CIPHER:
         explainTls();
         return;
+    case CURLE_ABORTED_BY_CALLBACK: // by onReadyToSend()
+        fail(NetFailure::BadRequest, PublicAddressRefusal);
+        return;
     case CURLE_URL_MALFORMAT:
         fail(NetFailure::BadRequest, u"the URL is not usable"_s);
         return;

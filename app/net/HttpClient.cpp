@@ -114,6 +114,7 @@ private:
     CurlExchange *take(std::shared_ptr<const HttpRequest> request);
     void recycle(CurlExchange *exchange);
     void evictOldest();
+    void admit(CurlExchange *exchange);
     void enqueue(CurlExchange *exchange);
     void leave(CurlExchange *exchange);
 
@@ -262,7 +263,7 @@ std::unique_ptr<HttpCall> CurlClient::start(std::shared_ptr<const HttpRequest> r
     auto call = std::make_unique<CurlCall>(*this, exchange, std::move(finished));
     call->stamp(m_clock);
     exchange->call = call.get();
-    enqueue(exchange);
+    admit(exchange);
     return call;
 }
 
@@ -296,6 +297,22 @@ CurlExchange *CurlClient::take(std::shared_ptr<const HttpRequest> request)
     return m_active.back().get();
 }
 
+/// Enqueues a new exchange. One that shows a proxy a secret first waits for the check of its destination.
+void CurlClient::admit(CurlExchange *exchange)
+{
+    const QString host = exchange->hostBehindProxy();
+    if (host.isEmpty() || exchange->state != CurlExchange::State::Queued)
+        return enqueue(exchange);
+    exchange->hostCheck = std::make_unique<PrivateHostCheck>(QStringList{host}, exchange->request()->timeout,
+                                                             [this, exchange](const QString &refusal) {
+                                                                 if (!refusal.isEmpty()) {
+                                                                     exchange->refuse(refusal);
+                                                                     exchange->state = CurlExchange::State::Done;
+                                                                 }
+                                                                 enqueue(exchange);
+                                                             });
+}
+
 void CurlClient::enqueue(CurlExchange *exchange)
 {
     (exchange->state == CurlExchange::State::Queued ? m_queue : m_done).push_back(exchange);
@@ -309,6 +326,7 @@ void CurlClient::leave(CurlExchange *exchange)
     case CurlExchange::State::Idle:
         break;
     case CurlExchange::State::Queued:
+        exchange->hostCheck.reset();
         std::erase(m_queue, exchange);
         break;
     case CurlExchange::State::Running: {
@@ -557,7 +575,7 @@ bool CurlClient::follow(CurlExchange *exchange)
     CurlExchange *following = take(std::move(request));
     following->call = call;
     call->setExchange(following);
-    enqueue(following);
+    admit(following);
     return true;
 }
 

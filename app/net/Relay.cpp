@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QRandomGenerator>
 #include <QTimer>
+#include <QUrl>
 #include <array>
 #include <openssl/crypto.h>
 
@@ -140,7 +141,17 @@ void Relay::readRequest()
         return;
     m_near->read(size);
     m_near->disconnect(this);
-    connectFar();
+    if (!m_checkTimeout || m_proxy.isEmpty())
+        return connectFar();
+    m_hostCheck = std::make_unique<PrivateHostCheck>(
+        QStringList{m_host, QUrl(m_proxy).host()}, *m_checkTimeout,
+        [this](const QString &refusal) { refusal.isEmpty() ? connectFar() : refuse(refusal); });
+}
+
+void Relay::refuse(const QString &refusal)
+{
+    m_refusal = refusal;
+    m_near->abort();
 }
 
 void Relay::connectFar()
@@ -165,6 +176,9 @@ void Relay::connectFar()
 
 void Relay::connected()
 {
+    if (m_checkTimeout && m_proxy.isEmpty() && m_far->state() == QAbstractSocket::ConnectedState &&
+        !isPrivateAddress(m_far->peerAddress()))
+        return refuse(PublicAddressRefusal);
     m_hasConnected = true;
     m_near->setReadBufferSize(Buffer);
     m_near->write(QByteArray("\x05\x00\x00\x01\x00\x00\x00\x00\x00\x00", 10));

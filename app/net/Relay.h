@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "net/PrivateNetwork.h"
+
 #include <QNetworkProxy>
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -25,6 +27,10 @@ public:
     /// Connects to `host` and `port` through `proxy`, which is as in HttpRequest.
     Relay(QString host, quint16 port, QString proxy);
     ~Relay() override;
+    /// Passes nothing on unless the far end and any proxy have private addresses. Call it before the client connects.
+    void requirePrivateAddress(Milliseconds timeout) { m_checkTimeout = timeout; }
+    /// Why nothing was passed on, if that was the reason.
+    const QString &refusal() const { return m_refusal; }
     /// False if this computer has no free port or file descriptor.
     bool isListening() const { return m_server.isListening(); }
     /// The proxy to set on the client. The destination that the client requests is ignored.
@@ -44,6 +50,7 @@ private:
     void readRequest();
     void connectFar();
     void connected();
+    void refuse(const QString &refusal);
 
     QString m_host;
     quint16 m_port;
@@ -55,6 +62,9 @@ private:
     QTcpSocket *m_far = nullptr;
     bool m_hasConnected = false;
     std::optional<QAbstractSocket::SocketError> m_error;
+    std::optional<Milliseconds> m_checkTimeout; ///< absent: any address will do
+    std::unique_ptr<PrivateHostCheck> m_hostCheck;
+    QString m_refusal;
 };
 
 /// Forwards data from one socket to the other while `context` lives, no faster than the receiver reads.

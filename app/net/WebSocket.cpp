@@ -96,9 +96,12 @@ private:
     }
 
     /// QWebSocket takes both the `Host` header and the address to connect to from the URL. Connecting elsewhere
-    /// requires a relay, and so does telling a proxy's refusal from the node's.
+    /// requires a relay, and so does telling a proxy's refusal from the node's, or seeing where a name leads before
+    /// a secret is sent.
     bool prepareWay(const QUrl &url)
     {
+        const bool exposesSecret =
+            url.scheme() == "ws"_L1 && !m_request->secretHeaders.empty() && !isTunnel(m_request->proxy);
         QUrl place = url;
         if (!m_request->connectTo.isEmpty()) {
             m_where = m_request->connectTo;
@@ -107,7 +110,7 @@ private:
                 fail(NetFailure::BadRequest, u"connectTo is not HOST:PORT"_s);
                 return false;
             }
-        } else if (m_request->proxy.isEmpty()) {
+        } else if (m_request->proxy.isEmpty() && (!exposesSecret || isPrivateAddress(QHostAddress(url.host())))) {
             m_socket->setProxy(qtProxy(m_request->proxy));
             return true;
         }
@@ -117,6 +120,8 @@ private:
             fail(NetFailure::BadRequest, u"this program has no port or file descriptor left"_s);
             return false;
         }
+        if (exposesSecret)
+            m_relay->requirePrivateAddress(m_request->timeout / 2);
         m_socket->setProxy(m_relay->proxy());
         return true;
     }
@@ -351,6 +356,10 @@ private:
 
     void finish(WebSocketEnd &&end)
     {
+        if (m_relay && !m_relay->refusal().isEmpty()) { // the socket only sees that the relay hung up
+            end.failure = NetFailure::BadRequest;
+            end.detail = m_relay->refusal();
+        }
         m_isEnding = true;
         end.wasOpen = m_isOpen;
         end.certificate = m_tls ? m_tls->certificate() : nullptr;

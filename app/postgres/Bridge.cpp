@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "postgres/Bridge.h"
 
+#include "net/PrivateNetwork.h"
 #include "net/ProxySocket.h"
 #include "net/Relay.h"
 #include "platform/Sockets.h"
@@ -36,8 +37,11 @@ NetFailure failureOfConnect(QAbstractSocket::SocketError error)
 
 } // namespace
 
-Bridge::Bridge(const TcpRequest &to, std::function<int()> client, Failed failed)
-    : m_to{to.host, to.port, to.timeout, to.proxy}, m_client(std::move(client)), m_failed(std::move(failed))
+Bridge::Bridge(const TcpRequest &to, bool exposesPassword, std::function<int()> client, Failed failed)
+    : m_to{to.host, to.port, to.timeout, to.proxy},
+      m_needsPrivateAddress(exposesPassword && !isTunnel(to.proxy)),
+      m_client(std::move(client)),
+      m_failed(std::move(failed))
 {
     m_server.setProxy(QNetworkProxy::NoProxy);
     connect(&m_server, &QTcpServer::newConnection, this, [this] {
@@ -80,6 +84,9 @@ void Bridge::admit(QTcpSocket *near)
         far, &QTcpSocket::connected, this,
         [this, near, far, hasConnected] {
             *hasConnected = true;
+            if (m_needsPrivateAddress && far->state() == QAbstractSocket::ConnectedState &&
+                !isPrivateAddress(far->peerAddress()))
+                return m_failed(NetFailure::BadRequest);
             m_peerAddress = far->peerAddress().toString();
             near->setSocketOption(QAbstractSocket::LowDelayOption, 1);
             far->setSocketOption(QAbstractSocket::LowDelayOption, 1);

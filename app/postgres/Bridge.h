@@ -15,8 +15,9 @@ class Bridge final : public QObject
 public:
     using Failed = std::function<void(NetFailure)>;
 
-    /// `client` gives the descriptor to admit. `failed` must not destroy the bridge.
-    Bridge(const TcpRequest &to, std::function<int()> client, Failed failed);
+    /// `client` gives the descriptor to admit. `failed` must not destroy the bridge. With `exposesPassword`, a server
+    /// at a public address gets nothing unless ssh leads there, and the failure is BadRequest.
+    Bridge(const TcpRequest &to, bool exposesPassword, std::function<int()> client, Failed failed);
     ~Bridge() override;
 
     quint16 port() const { return m_server.serverPort(); }
@@ -30,6 +31,7 @@ private:
     void admit(QTcpSocket *near);
 
     TcpRequest m_to;
+    bool m_needsPrivateAddress;
     std::function<int()> m_client;
     Failed m_failed;
     QTcpServer m_server;

@@ -13,6 +13,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// TLS without verification is no better than none: whoever answers can ask for the password in clear text.
+constexpr auto UnverifiedRefusal =
+    "a password goes to a public address only over verified TLS; set database.tls, or use a private address"_L1;
+
 /// libpq 15 gives the SQLSTATE of a refused connection only within its message. The first attempt counts: a second one
 /// is made without TLS.
 Connection::Reply refusalIn(const QString &message)
@@ -37,7 +41,10 @@ void Link::Reply::addRow(const QByteArray &row)
 
 Connection::Connection(const TcpRequest &to, const Access &access, Replied opened)
     : m_bridge(
-          to, [this] { return PQsocket(m_connection); }, [this](NetFailure failure) { end({failure}); }),
+          to, access.password && !access.tls, [this] { return PQsocket(m_connection); },
+          [this](NetFailure failure) {
+              end({.failure = failure, .error = failure == NetFailure::BadRequest ? UnverifiedRefusal : QString()});
+          }),
       m_replied(std::move(opened))
 {
     for (QSocketNotifier *notifier : {&m_readable, &m_writable})

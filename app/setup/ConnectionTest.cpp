@@ -228,6 +228,10 @@ void ConnectionTest::askNextRight()
             d->settings.connectTo = probe->http().connectTo;
             return reached(answer);
         }
+        if (answer.failure == NetFailure::BadRequest) {
+            m_report.fail(d->credential, tr("Not sent"), plainText(answer.detail, 400));
+            return finish();
+        }
         if (answer.status == 401) {
             m_report.fail(d->credential, tr("The node rejects the credentials"),
                           d->credential == TestStep::Password

@@ -15,6 +15,8 @@ namespace {
 /// Never the server's own words, which could repeat the password.
 QString troubleOf(const HttpResult &result)
 {
+    if (result.failure == NetFailure::BadRequest)
+        return result.detail;
     return result.answered() ? u"HTTP %1"_s.arg(result.status) : failureName(result.failure);
 }
 
@@ -56,6 +58,7 @@ void MemberLookup::send(const QString &path, const QByteArray &body, HttpClient:
         request->method = "POST";
         request->headers.push_back({"Content-Type", "application/json"});
         request->body = body;
+        request->isConfidential = true;
     }
     m_call = m_http.start(request, std::move(finished));
 }

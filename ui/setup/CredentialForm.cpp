@@ -144,6 +144,10 @@ bool CredentialForm::isIncomplete() const
 
 QString CredentialForm::destinations(const Discovery &discovery)
 {
+    if (const QString proxy = discovery.proxySeeingSecrets(); !proxy.isEmpty())
+        return tr("The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted, "
+                  "through the proxy %1.")
+            .arg(proxy);
     for (int i = 0; i < discovery.count(); ++i) {
         if (discovery.at(i).isChosen && discovery.at(i).node.url.scheme() == u"http")
             return tr("The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted.");

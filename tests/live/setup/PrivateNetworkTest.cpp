@@ -38,7 +38,7 @@ http {
   }
 })";
 
-/// nginx at 10.77.0.x, to which this thread has no route. Only 192.0.2.1 leads there, by sshd and two proxies.
+/// nginx at 10.77.0.x, to which this thread has no route. Only 10.78.0.1 leads there, by sshd and two proxies.
 class PrivateNetwork : public SetupFixture
 {
 protected:
@@ -60,13 +60,13 @@ protected:
         ssh.stop();
         ssh.write(u"sshd.conf"_s, ssh.read(u"sshd.conf"_s).replace("127.0.0.1", "0.0.0.0"));
         ssh.start();
-        ssh.write(u"ssh.conf"_s, ssh.read(u"ssh.conf"_s).replace("127.0.0.1", "192.0.2.1"));
+        ssh.write(u"ssh.conf"_s, ssh.read(u"ssh.conf"_s).replace("127.0.0.1", "10.78.0.1"));
         means.sshProgram = ssh.wrapper("echo run >> " + ssh.path(u"runs"_s).toUtf8());
         means.sshConfiguration = ssh.path(u"ssh.conf"_s);
         desk.emplace();
-        shell(u"ip link add near type veth peer name far netns %1; ip address add 192.0.2.2/24 dev near; ip link set "
+        shell(u"ip link add near type veth peer name far netns %1; ip address add 10.78.0.2/24 dev near; ip link set "
               u"near up; "
-              "nsenter -t %1 -n sh -ec 'ip address add 192.0.2.1/24 dev far; ip link set far up'"_s.arg(
+              "nsenter -t %1 -n sh -ec 'ip address add 10.78.0.1/24 dev far; ip link set far up'"_s.arg(
                   servers[0].processId()));
     }
     void TearDown() override
@@ -179,7 +179,7 @@ TEST_F(PrivateNetwork, AChangedHostKeyCannotBeAccepted)
 
 TEST_F(PrivateNetwork, ThroughEitherProxyWithOnePinForBothNodes)
 {
-    for (const QString &proxy : {u"http://192.0.2.1:3128"_s, u"socks5h://192.0.2.1:1080"_s}) {
+    for (const QString &proxy : {u"http://10.78.0.1:3128"_s, u"socks5h://10.78.0.1:1080"_s}) {
         open(u"10.77.0.2, 10.77.0.3"_s);
         route(proxy);
         EXPECT_THAT(text(), HasSubstr("does not trust the certificate")); // although port 8065 would answer
@@ -192,7 +192,7 @@ TEST_F(PrivateNetwork, ThroughEitherProxyWithOnePinForBothNodes)
 
 TEST_F(PrivateNetwork, ALoginWithASecondFactorListsTheNodesBehindABalancerAndEnds)
 {
-    open(u"192.0.2.1:8065"_s);
+    open(u"10.78.0.1:8065"_s);
     EXPECT_THAT(text(), HasSubstr("looks like a proxy"));
     press("next");
     press("once");
@@ -208,7 +208,7 @@ TEST_F(PrivateNetwork, ALoginWithASecondFactorListsTheNodesBehindABalancerAndEnd
     press("remedy");
     press("next");
     const ClusterFile file = save();
-    EXPECT_EQ(file.publicUrl, QUrl(u"http://192.0.2.1:8065"_s));
+    EXPECT_EQ(file.publicUrl, QUrl(u"http://10.78.0.1:8065"_s));
     EXPECT_EQ(file.nodes.size(), 2U);
     EXPECT_FALSE(file.login || file.token);
 }
