@@ -7,7 +7,6 @@
 #include "cluster/PipedClusterFile.h"
 #include "cluster/ProductProfile.h"
 #include "commands/Command.h"
-#include "commands/TrustQuestion.h"
 #include "health/wording/Wording.h"
 #include "history/prometheus/PrometheusSource.h"
 #include "trust/HostAgreement.h"
@@ -71,8 +70,6 @@ Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invoc
         engine->m_agreements.agreeForThisRun(hostAgreementsFor(file.value()));
     if (const auto &recorder = file.value().extras->recorder; recorder && invocation.trusts)
         engine->m_agreements.agreeForThisRun({agreementOn(*recorder)});
-    if (!hasTerminal())
-        engine->m_agreements.agreeToOwnVariables();
     options.agreements = &engine->m_agreements;
     options.retries = invocation.retries;
     options.seed = invocation.clock ? 1 : options.seed; // virtual time is meant to repeat

@@ -7,6 +7,7 @@
 #include "commands/CommandWatch.h"
 #include "health/wording/Wording.h"
 #include "kube/Contexts.h"
+#include "probe/RefusedPasswords.h"
 #include "trust/HostAgreement.h"
 #include "trust/SentSecrets.h"
 #include "trust/TrustPlan.h"
@@ -148,6 +149,10 @@ void TrustCommand::keepFormerAgreement(std::vector<Agreement> &awaited)
 
 void TrustCommand::checkSecrets()
 {
+    RefusedPasswords refused;
+    refused.setFolder(RefusedPasswords::folderFor(m_file, m_agreements.path()));
+    if (refused.forget() && !m_invocation.isQuiet)
+        complain(m_terminal.errors, u"a password that was refused will be tried once more"_s);
     if (m_invocation.isQuiet)
         return finish(true);
     const std::map<SecretReference, QString> names = sentSecretsOf(m_file);

@@ -32,6 +32,14 @@ Notice::Urgency urgencyOf(const Incident &incident)
     return incident.severity == Severity::Critical ? Notice::Urgency::Critical : Notice::Urgency::Normal;
 }
 
+/// Checks that stay off until somebody agrees or corrects a setting. Nobody would notice that on a recorder.
+bool awaitsPerson(const Incident &incident)
+{
+    return incident.severity == Severity::Unknown &&
+           (incident.code == Code::SecretUntrusted ||
+            (incident.code == Code::SelfPath && incident.evidence[u"unsent"].toBool()));
+}
+
 /// Whether everything is well again, although incidents only close after a while.
 bool isOver(const ClusterStatePtr &state)
 {
@@ -103,7 +111,7 @@ void Notifier::forget(ClusterKey key)
 
 bool Notifier::wouldBeTold(const Incident &incident) const
 {
-    return isWorthTelling(incident, m_clock.utc());
+    return !awaitsPerson(incident) && isWorthTelling(incident, m_clock.utc()); // the board asks for that itself
 }
 
 bool Notifier::hasWorsened(const Incident &before, const Incident &now)
@@ -114,7 +122,8 @@ bool Notifier::hasWorsened(const Incident &before, const Incident &now)
 
 bool Notifier::isWorthTelling(const Incident &incident, const QDateTime &now)
 {
-    const bool isBad = incident.severity >= Severity::Warning || incident.code == Code::SelfOffline;
+    const bool isBad =
+        incident.severity >= Severity::Warning || incident.code == Code::SelfOffline || awaitsPerson(incident);
     return isBad && incident.isRoot() && !incident.isInMaintenance && !incident.isAcknowledged(now);
 }
 

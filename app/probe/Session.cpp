@@ -11,7 +11,6 @@ Session::Session(std::shared_ptr<const HttpRequest> login, ReadToken readToken, 
 bool Session::open(const HttpResult &answer, TimePoint now)
 {
     m_token = m_readToken(answer);
-    m_refusal = answer.status == 401 ? std::optional(answer) : std::nullopt;
     m_end = now + m_life;
     return m_token.has_value();
 }

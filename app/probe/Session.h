@@ -29,8 +29,6 @@ public:
     const std::optional<Secret> &token() const { return m_token; }
     /// Reads the answer to the login. Returns false if it contains no token.
     bool open(const HttpResult &answer, TimePoint now);
-    /// The answer to the last login, if it refused the password.
-    const std::optional<HttpResult> &refusal() const { return m_refusal; }
     /// Discards the token after a refusal.
     void close();
     /// A copy of the request with the token as its Bearer. Requires isOpen().
@@ -41,7 +39,6 @@ private:
     ReadToken m_readToken;
     Milliseconds m_life;
     std::optional<Secret> m_token;
-    std::optional<HttpResult> m_refusal;
     TimePoint m_end;
 };
 

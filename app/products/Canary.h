@@ -4,6 +4,7 @@
 
 #include "health/state/Observation.h"
 #include "net/WebSocket.h"
+#include "probe/RefusedPasswords.h"
 #include "products/Product.h"
 
 #include <functional>
@@ -11,16 +12,6 @@
 #include <vector>
 
 namespace rollcall {
-
-/// A login that a node has refused. The nodes count wrong passwords together and lock the account, so no node is sent
-/// this one again.
-struct RefusedLogin
-{
-    QString user;
-    Secret password;
-    Outcome outcome;
-};
-using RefusedLogins = std::vector<RefusedLogin>;
 
 /// The dependencies of a canary. All referenced objects must outlive it.
 struct CanaryContext
@@ -43,7 +34,7 @@ struct CanaryContext
     TimePoint endBy = {};    ///< one round: the deadline for everything
     std::function<void()> finished = {};
     /// Shared with the canaries that replace this one.
-    std::shared_ptr<RefusedLogins> refusedLogins = std::make_shared<RefusedLogins>();
+    std::shared_ptr<RefusedPasswords> refusedPasswords = std::make_shared<RefusedPasswords>();
 };
 
 /// Posts messages on one node after the other and checks that all the others receive them. Created by a product for all

@@ -6,6 +6,7 @@
 #include "base/JsonReading.h"
 #include "base/Url.h"
 #include "cluster/NodeAddress.h"
+#include "probe/PasswordGuard.h"
 #include "products/Common.h"
 #include "products/PrometheusText.h"
 
@@ -295,6 +296,12 @@ Observation read(const Answer &answer)
         verdict = judgeHttp(probe, *http, components);
         if (http->status == 429 && verdict.level != Level::Holds) {
             common::readRateLimitOrRedirect(*http, outcome);
+            return observation;
+        }
+        if (http->detail == PasswordHeldBack && verdict.level != Level::Holds && http->status < 500) {
+            outcome.kind = Outcome::Kind::Failed; // without the password, the expectation was not tested
+            outcome.failure = NetFailure::BadRequest;
+            outcome.detail = http->detail;
             return observation;
         }
         if (verdict.level != Level::Holds)

@@ -3,11 +3,13 @@
 #include "trust/AgreementWording.h"
 
 #include "health/wording/Phrases.h"
+#include "net/PrivateNetwork.h"
 #include "trust/ChannelAgreements.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QHostAddress>
+#include <QUrl>
 #include <algorithm>
 #include <array>
 #include <set>
@@ -74,13 +76,23 @@ QString said(const Phrases &phrases, const Part &part, const Destination &to)
 {
     const QString &value = to.*part.value;
     if (part.value == &Destination::httpProxy && value == "system"_L1)
-        return phrases.text({QT_TRANSLATE_NOOP("Wording", "through this computer's own proxy settings")});
+        return phrases.text({to.scheme == "http"_L1
+                                 ? part.none
+                                 : QT_TRANSLATE_NOOP("Wording", "through this computer's own proxy settings")});
     if (part.value == &Destination::connectTo && to.scheme == "kubernetes"_L1)
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "for the pods {value}")},
                            {{"value", Wording::plain(value, 1500)}});
     if (value.isEmpty() || value == "none"_L1)
         return phrases.text({part.none});
     return phrases.say({part.text}, {{"value", Wording::plain(value, LongestHost)}});
+}
+
+/// Names are only judged when they are connected to.
+bool isUnprotectedAndPublic(const Destination &to)
+{
+    const QHostAddress address(to.connectTo.isEmpty() ? to.host : QUrl(u"//"_s + to.connectTo).host());
+    return (to.scheme == "http"_L1 || to.scheme == "postgresql"_L1) && to.jumpHost.isEmpty() && !address.isNull() &&
+           !isPrivateAddress(address);
 }
 
 /// A key for servers that can be summed up: `app1.example.com` and `app2.example.com`, or two addresses that differ in
@@ -139,7 +151,10 @@ QString AgreementWording::server(const WantedDestination &wanted) const
         else if (!value.isEmpty() && value != part.usual && value != "none"_L1)
             parts.append(said(phrases, part, wanted.to));
     }
-    if (wanted.to.scheme == "postgresql"_L1)
+    if (isUnprotectedAndPublic(wanted.to))
+        parts.append(
+            phrases.text({QT_TRANSLATE_NOOP("Wording", "a public address, which gets no secret without TLS")}));
+    else if (wanted.to.scheme == "postgresql"_L1)
         parts.append(phrases.text({QT_TRANSLATE_NOOP(
             "Wording", "not verified, so whoever answers there can ask for the password in clear")}));
     return parts.join(phrases.text({QT_TRANSLATE_NOOP("Wording", ", ")}));

@@ -202,10 +202,7 @@ bool Agreements::covers(const Agreement &agreement) const
         }
         return waiting.isEmpty();
     }
-    const bool isOwnVariable = m_hasOwnVariables && agreement.kind == Agreement::Kind::Environment &&
-                               agreement.name.startsWith("ROLLCALL_"_L1);
-    return isOwnVariable || m_kept.contains(agreement) || m_ofThisRun.contains(agreement) ||
-           m_ofDemo.contains(agreement);
+    return m_kept.contains(agreement) || m_ofThisRun.contains(agreement) || m_ofDemo.contains(agreement);
 }
 
 std::optional<Destination> Agreements::agreedBefore(const Agreement &agreement) const

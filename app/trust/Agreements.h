@@ -25,6 +25,8 @@ public:
     /// If `path` is empty, nothing is stored, and nothing is agreed initially.
     explicit Agreements(QString path = {});
 
+    /// Empty if nothing is stored.
+    const QString &path() const { return m_path; }
     /// Reads the file again.
     void refresh();
     /// Why the file cannot be read: one English line; empty if all is well.
@@ -38,8 +40,6 @@ public:
     /// Stores the agreements. If that fails, they hold for this run only.
     Result<void> agree(const std::vector<Agreement> &agreements);
     void agreeForThisRun(const std::vector<Agreement> &agreements);
-    /// Allows secrets in variables named ROLLCALL_… to go anywhere, because they were set for this program.
-    void agreeToOwnVariables() { m_hasOwnVariables = true; }
     /// Adopts the agreements that a running demonstration publishes for its own secrets, if `wanted` contains one of
     /// them. They hold until the next call of this or of refresh().
     void agreeToRunningDemo(const std::vector<Agreement> &wanted);
@@ -56,7 +56,6 @@ private:
     std::set<Agreement> m_kept;
     std::set<Agreement> m_ofThisRun;
     std::set<Agreement> m_ofDemo;
-    bool m_hasOwnVariables = false;
 };
 
 /// Publishes the agreements of a demonstration in a file beside its secrets, for the lifetime of this object. The file

@@ -40,6 +40,8 @@ public:
     /// Whether every secret was read or has failed.
     bool isComplete() const { return m_reader->isComplete(); }
 
+    /// The HTTP proxy for a target that no tunnel leads to.
+    QString proxyTo(const QUrl &url) { return m_plan.proxyTo(url); }
     /// The probes that may currently be sent to a target. If a probe also works without a secret that may not be sent,
     /// it is returned without it.
     std::vector<ProbeSpecPtr> probes(TargetId target, const QString &proxy);

@@ -8,6 +8,7 @@
 #include "cluster/Pods.h"
 #include "gossip/MembershipQuery.h"
 #include "kube/Contexts.h"
+#include "net/SystemProxy.h"
 #include "postgres/StatusSession.h"
 #include "probe/Session.h"
 #include "trust/ChannelAgreements.h"
@@ -171,6 +172,7 @@ public:
     void planPrometheus()
     {
         m_settings = {};
+        m_settings.url = m_file.extras->prometheus->url;
         m_settings.tls = m_file.extras->prometheus->tls;
         add(m_plan.m_prometheus, secretsOfPrometheus(m_file), destination(m_file.extras->prometheus->url, {}));
     }
@@ -203,6 +205,16 @@ private:
                 .jumpHost = m_settings.isProxy ? QString() : m_file.jumpHost,
                 .pin = m_settings.tls.pin,
                 .caFile = m_settings.tls.caFile};
+    }
+
+    /// A proxy can read what is not encrypted, so `system` does not cover it. In such a destination it means none.
+    Destination withProxyNamed(Destination to) const
+    {
+        if (to.scheme != "http"_L1 || to.httpProxy != "system"_L1 || !to.jumpHost.isEmpty())
+            return to;
+        if (const QString &proxy = m_plan.proxyTo(m_settings.url); !proxy.isEmpty())
+            to.httpProxy = QUrl(proxy).toString(QUrl::RemoveUserInfo);
+        return to;
     }
 
     std::set<SecretReference> marksIn(const QList<QByteArray> &texts) const
@@ -255,7 +267,7 @@ private:
     {
         for (const SecretReference &secret : secrets) {
             Agreement agreement = m_plan.thingOf(secret);
-            agreement.to = to;
+            agreement.to = withProxyNamed(to);
             add(needs, secret, std::move(agreement));
         }
     }
@@ -382,6 +394,13 @@ std::size_t TrustPlan::placeOf(Agreement agreement)
     if (isNew)
         m_agreements.push_back(std::move(agreement));
     return place->second;
+}
+
+const QString &TrustPlan::proxyTo(const QUrl &url)
+{
+    const auto known = m_proxies.find(url);
+    return known != m_proxies.end() ? known->second
+                                    : m_proxies.emplace(url, proxyFor(url, m_file->httpProxy)).first->second;
 }
 
 const Agreement &TrustPlan::thingOf(const SecretReference &secret)

@@ -50,6 +50,8 @@ public:
     const std::vector<Need> &prometheus() const { return m_prometheus; }
     /// The API server of the file's context; empty if it has none. If there is one, the first agreement is for kubectl.
     const QString &apiServer() const { return m_apiServer; }
+    /// As proxyFor(), but always the proxy that the agreements name, even if the system's settings have changed since.
+    const QString &proxyTo(const QUrl &url);
     /// Kind and name of a secret; `to` is unused.
     const Agreement &thingOf(const SecretReference &secret);
 
@@ -67,6 +69,7 @@ private:
     std::vector<Agreement> m_agreements;
     std::map<Agreement, std::size_t> m_places;
     std::map<SecretReference, Agreement> m_things;
+    std::map<QUrl, QString> m_proxies;
     std::vector<Target> m_targets;
     std::vector<Need> m_prometheus;
     QString m_apiServer;

@@ -7,7 +7,6 @@ namespace rollcall {
 void CanaryRunner::start(const std::vector<const Product *> &products, CanaryContext context)
 {
     stop();
-    context.refusedLogins = m_refusedLogins;
     context.finished = [this, finished = std::move(context.finished)] {
         m_isBusy = false;
         finished();
@@ -27,11 +26,6 @@ void CanaryRunner::stop()
 {
     m_monitor.reset();
     m_isBusy = false;
-}
-
-bool CanaryRunner::forgetRefusedLogins()
-{
-    return !std::exchange(m_refusedLogins, std::make_shared<RefusedLogins>())->empty();
 }
 
 void CanaryRunner::setPaused(bool isPaused)

@@ -12,19 +12,16 @@ namespace rollcall {
 class CanaryRunner
 {
 public:
-    /// Starts the canary of the first product that has one, in place of the previous one. Adds the refused logins.
+    /// Starts the canary of the first product that has one, in place of the previous one.
     void start(const std::vector<const Product *> &products, CanaryContext context);
     void stop();
     void runNow();
     void setPaused(bool isPaused);
-    /// Lets the next canary try refused passwords again. Returns whether there were any.
-    bool forgetRefusedLogins();
     /// Whether a single round is still running.
     bool isBusy() const { return m_isBusy; }
 
 private:
     std::unique_ptr<CanaryMonitor> m_monitor;
-    std::shared_ptr<RefusedLogins> m_refusedLogins = std::make_shared<RefusedLogins>();
     bool m_isBusy = false;
 };
 

@@ -7,7 +7,6 @@
 #include "health/Healthy.h"
 #include "health/activities/Doubts.h"
 #include "health/state/Balancer.h"
-#include "probe/Session.h"
 #include "products/Upstream.h"
 #include "watch/TimeSlice.h"
 
@@ -21,27 +20,11 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::size_t ManyTargets = 100;
-/// A server also refuses a good password while its user store fails.
-constexpr std::chrono::minutes PasswordRest{30};
 
 /// Whether the node wants a gossip key. Each query without one leaves an error in its log.
 bool needsGossipKey(const TargetFacts &facts, const QString &probe)
 {
     return facts.gossip && facts.gossip->probe == probe && facts.gossip->value.access == GossipFact::Access::NeedsKey;
-}
-
-/// Whether the probe's last run sent a password in vain. Servers and directories lock an account after a few of those.
-bool isPasswordRefused(const TargetFacts &facts, const ProbeSpec &spec)
-{
-    const auto outcome = facts.outcomes.find(spec.id);
-    if (!spec.isHttp() || spec.isPrimary || spec.expectation || outcome == facts.outcomes.end() ||
-        outcome->second.status != 401)
-        return false;
-    if (spec.session)
-        return spec.session->refusal().has_value();
-    return std::ranges::any_of(spec.http().secretHeaders, [](const auto &header) {
-        return header.first.toLower() == "authorization" && header.second.reveal().startsWith("Basic ");
-    });
 }
 
 /// If nothing is listening, probing disturbs nobody, and a return should be noticed soon.
@@ -92,17 +75,10 @@ void FollowUpProbes::observe(const Observation &observation, const Answer &answe
     const Reachability::Kind after = facts.reachability.kind;
 
     tellHealth(observation);
-    const bool isRefused = isPasswordRefused(facts, *answer.spec);
-    m_hasRefusedPassword = m_hasRefusedPassword || isRefused;
-    if (isRefused || (observation.isPointless && needsGossipKey(facts, answer.spec->id)))
+    if (observation.isPointless && needsGossipKey(facts, answer.spec->id))
         m_scheduler.setRest(answer.spec, Scheduler::Rest::Barred);
     else if (answer.spec->isSparing)
         m_scheduler.setRest(answer.spec, restAfter(observation));
-    for (std::size_t i = 0; m_hasRefusedPassword && i < target.specs.size(); ++i) {
-        const ProbeSpecPtr &spec = target.specs[i];
-        if (isPasswordRefused(facts, *spec) && m_clock.now() - facts.outcomes.at(spec->id).at >= PasswordRest)
-            m_scheduler.setRest(spec, Scheduler::Rest::None);
-    }
     const bool wasAway = before != Reachability::Kind::Answers && before != Reachability::Kind::Unknown;
     if (wasAway && after == Reachability::Kind::Answers)
         askAgainAfterReturn(target);
@@ -411,16 +387,6 @@ void FollowUpProbes::endRound(bool isCutShort)
             if (isAwaited || (run != facts.failedRuns.end() && !run->second.isSure) ||
                 (areListsOpen && target.settings.isNode()))
                 evaluator.markUnfinished(spec.target);
-        }
-    }
-}
-
-void FollowUpProbes::keepRefusals()
-{
-    for (const WatchedTarget &target : m_targets) {
-        for (const ProbeSpecPtr &spec : target.specs) {
-            if (isPasswordRefused(*m_snapshots.builder().facts()[spec->target.index()], *spec))
-                m_scheduler.setRest(spec, Scheduler::Rest::Barred);
         }
     }
 }

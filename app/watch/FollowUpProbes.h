@@ -31,11 +31,7 @@ public:
     bool lookIfInDoubt(const ClusterState &state);
     /// Repeats the requests that never reached their pod, some of which would not run again for minutes.
     void askUnsentAgain();
-    /// For new probes with the old secrets: a refused password is not sent again.
-    void keepRefusals();
     void targetsChanged() { m_concerned.clear(); }
-    /// Returns whether there was one.
-    bool forgetRefusedPassword() { return std::exchange(m_hasRefusedPassword, false); }
     /// Marks the targets with a probe that has no result yet, or whose result still needs a second attempt.
     void endRound(bool isCutShort);
 
@@ -54,7 +50,6 @@ private:
     Scheduler &m_scheduler;
     std::vector<std::size_t> m_concerned;
     DoubtLooks m_looks;
-    bool m_hasRefusedPassword = false; ///< of a probe; the canary keeps its own
 };
 
 } // namespace rollcall

@@ -52,15 +52,6 @@ public:
     Asking(Watch::Private &watch, const ProbeSpec &spec, Wish wish)
         : m_clock(watch.clock()), m_http(watch.http()), m_wish(std::move(wish)), m_spec(spec)
     {
-        if (spec.session && spec.session->refusal()) {
-            // Sending the password again could lock the account.
-            m_refused = m_clock.makeTimer([this, refusal = *spec.session->refusal()] {
-                const auto finished = std::move(m_wish.finished); // may destroy this object
-                finished(0, HttpResult(refusal));
-            });
-            m_refused->startAt(m_clock.now());
-            return;
-        }
         if (m_wish.isFirstWayOnly)
             m_spec.fallbacks.clear();
         m_spec.request = prepared(*std::get<0>(spec.request));
@@ -111,7 +102,6 @@ private:
     ProbeSpec m_spec;
     HttpSequence m_course;
     std::unique_ptr<HttpCall> m_call;
-    std::unique_ptr<Timer> m_refused;
 };
 
 WatchBundleSource::WatchBundleSource(Watch &watch)

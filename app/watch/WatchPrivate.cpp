@@ -5,7 +5,7 @@
 #include "cluster/ExtraSettings.h"
 #include "cluster/Pods.h"
 #include "cluster/ProductProfile.h"
-#include "net/SystemProxy.h"
+#include "trust/Agreements.h"
 #include "watch/ContainerDatabase.h"
 #include "watch/FormerProbes.h"
 
@@ -29,7 +29,7 @@ Watch::Private::Private(Watch &owner, ClusterFile file, Clock &clock, HttpClient
                         Options options)
     : m_owner(owner),
       m_clock(clock),
-      m_http(http),
+      m_http(http, *m_refusedPasswords),
       m_stores(secrets),
       m_options(std::move(options)),
       m_ownSockets(m_options.sockets ? nullptr : WebSocketClient::make(clock)),
@@ -85,6 +85,8 @@ void Watch::Private::readSecrets()
     m_phase = Phase::ReadingSecrets;
     if (!m_options.isOneRound)
         m_sweepTimer->startAt(m_clock.now() + timeForRound(*m_file) + RoundMargin);
+    if (m_options.agreements && !m_options.isBuiltIn)
+        m_refusedPasswords->setFolder(RefusedPasswords::folderFor(*m_file, m_options.agreements->path()));
     m_secrets = std::make_unique<SecretGate>(m_file, m_options.agreements, m_stores, [this] { secretsProgressed(); });
     m_secrets->start();
     m_hasWaited = false;
@@ -144,7 +146,7 @@ QString Watch::Private::proxyOf(const WatchedTarget &target) const
     if (target.settings.isPod())
         return m_pods->proxyUrl();
     if (!m_tunnel || target.settings.isProxy)
-        return proxyFor(target.settings.url, m_file->httpProxy);
+        return m_secrets->proxyTo(target.settings.url);
     const QString way = m_tunnel->proxyUrl();
     return way.isEmpty() ? SshTunnel::closedProxyUrl() : way;
 }
@@ -324,7 +326,6 @@ void Watch::Private::followPods()
             (m_options.isOneRound ? m_endTimer : m_sweepTimer)
                 ->startAt(m_hardEnd = m_clock.now() + timeForRound(*m_file) + RoundMargin);
         makeProbes(true);
-        m_followUps->keepRefusals();
         m_snapshots.refresh();
     }
     m_followUps->askFirstRound(change.isFirst && change.hasOtherPods, change.toAsk);
@@ -495,8 +496,7 @@ void Watch::Private::retryLogins()
         return;
     if (m_tunnel)
         m_tunnel->retry();
-    const bool isOfCanary = m_canary.forgetRefusedLogins();
-    if (m_followUps->forgetRefusedPassword() || isOfCanary)
+    if (m_refusedPasswords->forget())
         readSecrets(); // the password may have been corrected; new probes and a new canary follow
 }
 
@@ -559,7 +559,8 @@ void Watch::Private::startCanary()
                               .isOneRound = m_options.isOneRound,
                               .retries = m_options.retries,
                               .endBy = m_hardEnd,
-                              .finished = [this] { m_inbox.wake(); }});
+                              .finished = [this] { m_inbox.wake(); },
+                              .refusedPasswords = m_refusedPasswords});
     m_canary.setPaused(m_isPaused);
 }
 

@@ -4,6 +4,7 @@
 
 #include "history/prometheus/PrometheusSource.h"
 #include "net/SshTunnel.h"
+#include "probe/PasswordGuard.h"
 #include "probe/Scheduler.h"
 #include "products/Product.h"
 #include "trust/HostAgreement.h"
@@ -40,7 +41,7 @@ struct Watch::Private
     const AnswerRedaction &redaction() const { return m_redaction; }
     const std::optional<PodFollower> &pods() const { return m_pods; }
     Clock &clock() const { return m_clock; }
-    HttpClient &http() const { return m_http; }
+    HttpClient &http() { return m_http; }
 
 private:
     friend class Watch;
@@ -80,7 +81,8 @@ private:
 
     Watch &m_owner;
     Clock &m_clock;
-    HttpClient &m_http;
+    std::shared_ptr<RefusedPasswords> m_refusedPasswords = std::make_shared<RefusedPasswords>();
+    PasswordGuard m_http;
     SecretStores m_stores;
     Options m_options;
     std::unique_ptr<WebSocketClient> m_ownSockets; ///< null: the options provide one

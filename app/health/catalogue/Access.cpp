@@ -102,9 +102,13 @@ public:
     static constexpr StepText rejectedByGitLab[] = {
         {QT_TR_NOOP("Create a new token with the scope read_user, and store it where the cluster file expects it.")},
     };
+    static constexpr const char *TryAgain = QT_TR_NOOP(
+        "A refused password is not sent again until it changes, because that could lock the account. To try it "
+        "once more, choose Check Now, or run rollcall trust with the cluster file.");
     static constexpr StepText otherLogin[] = {
         {QT_TR_NOOP("Check the user and password that the cluster file names under login, and that this account is not "
                     "locked and has read access.")},
+        {TryAgain},
     };
     static Steps otherProductAdvice(const AdviceContext &s)
     {
@@ -113,8 +117,7 @@ public:
     static constexpr StepText rejectedPassword[] = {
         {QT_TR_NOOP("Correct the password that the cluster file refers to. If the account is locked, have it unlocked "
                     "or its password reset.")},
-        {QT_TR_NOOP("Then choose Check Now, or start Rollcall again. It holds a refused password back, because "
-                    "repeating it would lock the account.")},
+        {TryAgain},
     };
     static Steps rejectedAdvice(const AdviceContext &s)
     {

@@ -3,6 +3,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/TlsReasons.h"
+#include "probe/PasswordGuard.h"
 
 #include <QCoreApplication>
 
@@ -104,8 +105,19 @@ public:
         {QT_TR_NOOP("Check the ssh login and the database's service in Setup. The user needs the group docker, or sudo "
                     "without a password.")},
     };
+    static constexpr StepText password[] = {
+        {QT_TR_NOOP("Correct the password that the cluster file refers to. If the account is locked, have it unlocked "
+                    "or its password reset.")},
+    };
+    static constexpr StepText bot[] = {
+        {QT_TR_NOOP("Give Rollcall the token of a bot account, or turn the canary off.")},
+    };
     static Steps pathAdvice(const AdviceContext &s)
     {
+        if (s.word(u"detail") == PasswordHeldBack)
+            return password;
+        if (s.word(u"detail").contains("on Entry"_L1))
+            return bot;
         if (s.has(u"repeated"))
             return settings;
         if (s.node().isReadInContainer())

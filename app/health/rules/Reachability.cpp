@@ -345,11 +345,12 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         TlsFault fault;
         QString detail;
         std::vector<TargetId> targets;
-        QStringList probes;  ///< empty: nothing can be asked
-        bool isSure = false; ///< the url has answered since, or fails too
+        QStringList probes;    ///< empty: nothing can be asked
+        bool isSure = false;   ///< the url has answered since, or fails too
+        bool isUnsent = false; ///< Rollcall itself holds it back, so waiting does not help
     };
     std::vector<Trouble> troubles;
-    const auto note = [&troubles](const TlsFault &fault, const QString &detail, TargetId target,
+    const auto note = [&troubles](NetFailure failure, const TlsFault &fault, const QString &detail, TargetId target,
                                   const QString &probe = {}, bool isSure = true) {
         auto known = std::find_if(troubles.begin(), troubles.end(), [&](const Trouble &trouble) {
             return trouble.fault == fault && trouble.detail == detail && trouble.probes.isEmpty() == probe.isEmpty();
@@ -357,6 +358,7 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         if (known == troubles.end())
             known = troubles.insert(known, {fault, detail, {}, {}});
         known->isSure = known->isSure || isSure;
+        known->isUnsent = failure == NetFailure::BadRequest && fault.isNone();
         if (!probe.isEmpty() && !known->probes.contains(probe))
             known->probes.append(probe);
         if (known->targets.empty() || known->targets.back() != target)
@@ -367,15 +369,15 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         const bool isStopped =
             reachability.kind == Reachability::Kind::NoTls || reachability.kind == Reachability::Kind::Down;
         if (isStopped && isOwnPath(reachability.failure))
-            note(reachability.tlsFault, reachability.detail, target.id);
+            note(reachability.failure, reachability.tlsFault, reachability.detail, target.id);
         if (!reachability.isLive())
             continue;
         for (const auto &[probe, outcome] :
              target.facts->outcomes) { // another port may use TLS even if the url does not
             if (isOwnFault(outcome.tlsFault.reason))
-                note(outcome.tlsFault, outcome.detail, target.id);
+                note(outcome.failure, outcome.tlsFault, outcome.detail, target.id);
             else if (isNeverSent(*target.facts, probe, outcome))
-                note({}, outcome.detail, target.id, probe, reachability.lastAnswer >= outcome.at);
+                note(outcome.failure, {}, outcome.detail, target.id, probe, reachability.lastAnswer >= outcome.at);
         }
     }
     for (const Trouble &trouble : troubles) {
@@ -383,6 +385,8 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         addReason(trouble.fault, evidence);
         if (!trouble.probes.isEmpty())
             evidence.insert(u"probes"_s, QJsonArray::fromStringList(trouble.probes));
+        if (trouble.isUnsent)
+            evidence.insert(u"unsent"_s, true);
         findings.add(Code::SelfPath, trouble.targets, evidence);
         if (!trouble.isSure)
             findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;

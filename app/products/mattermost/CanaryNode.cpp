@@ -72,9 +72,16 @@ void NodeSession::next()
     case Step::Account:
         if (!m_token)
             break;
-        m_step = Step::Team;
+        m_step = Step::Edition;
         if (m_account.id.isEmpty()) {
             findAccount();
+            return;
+        }
+        [[fallthrough]];
+    case Step::Edition:
+        m_step = Step::Team;
+        if (!m_account.isBot && !m_isGreeted) { // a restart, which may bring another edition, ends the WebSocket
+            findEdition();
             return;
         }
         [[fallthrough]];
@@ -123,20 +130,25 @@ bool NodeSession::isLoginDue() const
     return !m_token || !m_loggedInAt || m_context.clock.now() - *m_loggedInAt >= LoginEvery;
 }
 
+Secret NodeSession::userAndPassword() const
+{
+    return Secret(m_settings.login->user.toUtf8().append(':').append(m_credentials.password->reveal()));
+}
+
 /// One node at a time, so that a wrong password counts once however many nodes there are.
 void NodeSession::logIn()
 {
     m_joins.enter(this, LoginLine, [this] {
         m_loggedInAt = m_context.clock.now();
-        const RefusedLogins &all = *m_context.refusedLogins;
-        const auto refused = std::find_if(all.begin(), all.end(), [this](const RefusedLogin &login) {
-            return login.user == m_settings.login->user && login.password == *m_credentials.password;
-        });
-        if (refused == all.end()) {
+        const std::optional<QString> refusal = m_context.refusedPasswords->refusalOf(LoginLine, userAndPassword());
+        if (!refusal) {
             sendPassword();
             return;
         }
-        Outcome outcome = refused->outcome;
+        Outcome outcome;
+        outcome.kind = Outcome::Kind::Rejected;
+        outcome.status = 401;
+        outcome.detail = *refusal;
         outcome.at = m_context.clock.now();
         outcome.utc = m_context.clock.utc();
         m_reporter.tell(u"canary.login"_s, outcome);
@@ -156,6 +168,7 @@ void NodeSession::sendPassword()
     HttpRequest login =
         common::request(m_settings, m_credentials, probes::below(m_settings.url, u"/api/v4/users/login"_s, QString()));
     login.method = "POST";
+    login.isConfidential = true;
     login.headers.push_back({"Content-Type", "application/json"});
     const QJsonObject body{{u"login_id"_s, m_settings.login->user},
                            {u"password"_s, QString::fromUtf8(m_credentials.password->reveal())}};
@@ -184,7 +197,7 @@ void NodeSession::loginRefused(const HttpResult &http)
                         m_reporter.tellExpectation(u"canary.login"_s, outcome, u"login"_s, u"HTTP 200 and a token"_s,
                                                    u"HTTP 401 while the database fails"_s);
                     } else {
-                        m_context.refusedLogins->push_back({m_settings.login->user, *m_credentials.password, outcome});
+                        m_context.refusedPasswords->add(LoginLine, userAndPassword(), outcome.detail);
                         m_reporter.tell(u"canary.login"_s, outcome);
                     }
                     leaveLoginLine(false);
@@ -245,6 +258,31 @@ void NodeSession::findAccount()
         } else {
             m_account = *account;
         }
+        next();
+    });
+}
+
+/// Entry shows only the newest 10,000 messages, and counts a person's deleted posts among them.
+void NodeSession::findEdition()
+{
+    HttpRequest licence = request("GET", u"/api/v4/license/client"_s);
+    licence.url.setQuery(u"format=old"_s);
+    m_calls.ask(std::move(licence), [this](HttpResult &&http) {
+        const bool isEntry = QJsonDocument::fromJson(http.body)["SkuShortName"_L1] == "entry"_L1;
+        if (!isEntry && http.answered() && http.status < 500 && http.status != 429) {
+            m_reporter.withdraw(u"canary.edition"_s);
+            return next();
+        }
+        Outcome outcome = judge(http, m_context.clock, {});
+        if (isEntry) {
+            outcome.kind = Outcome::Kind::Failed;
+            outcome.failure = NetFailure::BadRequest;
+            outcome.detail = u"on Entry, the canary needs the token of a bot account, because a person's posts would "
+                             "push real messages out of view"_s;
+        }
+        m_reporter.tellExpectation(u"canary.edition"_s, outcome, u"edition"_s, u"HTTP 200"_s, statusText(http));
+        m_channelId.clear(); // so that nothing is posted
+        m_step = Step::Done;
         next();
     });
 }

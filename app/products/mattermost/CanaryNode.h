@@ -61,12 +61,14 @@ private:
     void next();
     void finish();
     bool isLoginDue() const;
+    Secret userAndPassword() const;
     void logIn();
     void sendPassword();
     void loginRefused(const HttpResult &http);
     void loginAnswered(const HttpResult &http);
     void leaveLoginLine(bool isAccepted);
     void findAccount();
+    void findEdition();
     void findTeam();
     void findChannel();
     void join();
@@ -75,7 +77,7 @@ private:
     void closed(WebSocketEnd &&end);
     void helloMissing();
 
-    enum class Step { Login, Account, Team, Channel, Join, Socket, Done };
+    enum class Step { Login, Account, Edition, Team, Channel, Join, Socket, Done };
 
     const CanaryContext &m_context;
     JoinOrder &m_joins;

@@ -19,6 +19,7 @@ QString endpointOf(const QString &probe, const QUrl &base)
 {
     static const std::map<QString, QString> endpoints{
         {u"canary.account"_s, u"GET /api/v4/users/me"_s},
+        {u"canary.edition"_s, u"GET /api/v4/license/client"_s},
         {u"canary.channel"_s, u"GET /api/v4/teams/{id}/channels/name/{name}"_s},
         {u"canary.login"_s, u"POST /api/v4/users/login"_s},
         {u"canary.join"_s, u"POST /api/v4/channels/{id}/members"_s},

@@ -198,7 +198,7 @@ TEST(Commands, ASecretThatCannotBeReadIsSaidAndTheCheckGoesOn)
     const QByteArray reference = content.mid(content.indexOf("\"token\": ") + 9);
     content.replace(reference.left(reference.indexOf('}') + 1), R"({ "env": "ROLLCALL_TEST_NOT_SET" })");
     const QTemporaryDir folder;
-    Program program({u"check"_s, writeFile(folder, content), u"--json"_s});
+    Program program({u"check"_s, writeFile(folder, content), u"--json"_s, u"--trust"_s});
     EXPECT_EQ(program.status(), 3);
     EXPECT_THAT(program.errors.toStdString(), testing::HasSubstr("ROLLCALL_TEST_NOT_SET"));
     EXPECT_EQ(codes(program.json()), QStringList{u"secret.unreadable"_s});

@@ -55,7 +55,7 @@ public:
             setrlimit(RLIMIT_CORE, &any);
         });
         // AddressSanitizer would forbid core dumps by itself.
-        program.start({u"watch"_s, path},
+        program.start({u"watch"_s, path, u"--trust"_s},
                       QStringList{u"ROLLCALL_TEST_TOKEN="_s + QString::fromLatin1(Marker),
                                   u"ASAN_OPTIONS=disable_coredump=0:handle_segv=0:handle_abort=0"_s} +
                           environment);

@@ -100,7 +100,7 @@ protected:
 TEST_F(RepeatedSecrets, AreInNoOutputOfACheck)
 {
     for (const QStringList &options : {QStringList{}, QStringList{u"--json"_s}}) {
-        Program check(QStringList{u"check"_s, m_file, u"--no-retry"_s} + options, m_environment);
+        Program check(QStringList{u"check"_s, m_file, u"--trust"_s, u"--no-retry"_s} + options, m_environment);
         EXPECT_GE(check.status(), 1);
         EXPECT_TRUE(check.out.contains("«hidden:")) << check.out.toStdString();
         expectNoSecretIn(check.out, "standard output");
@@ -112,7 +112,7 @@ TEST_F(RepeatedSecrets, AreInNoOutputOfACheck)
 TEST_F(RepeatedSecrets, AreInNoLineOfAWatchAndNotInItsRecording)
 {
     const QString recording = m_folder.filePath(u"night.rollcall"_s);
-    Program watch({u"watch"_s, m_file, u"--json"_s, u"--record"_s, recording}, m_environment);
+    Program watch({u"watch"_s, m_file, u"--trust"_s, u"--json"_s, u"--record"_s, recording}, m_environment);
     ASSERT_TRUE(waitUntil([&] { return watch.out.contains("«hidden:"); })) << watch.errors.toStdString();
     kill(static_cast<pid_t>(watch.process.processId()), SIGINT);
     EXPECT_GE(watch.status(), 1);

@@ -235,17 +235,16 @@ TEST_F(LiveTrust, TheOptionAgreesOnceAndKeepsNothing)
     EXPECT_FALSE(wasSent());
 }
 
-TEST_F(LiveTrust, VariablesOfThisProgramNeedNoQuestionWithoutATerminal)
+TEST_F(LiveTrust, NoNameOfAVariableIsAnAgreement)
 {
     const QString file = write({{u"token"_s, QJsonObject{{u"env"_s, u"ROLLCALL_TOKEN"_s}}}});
     Program program({u"check"_s, u"--json"_s, file}, environment(u"ROLLCALL_TOKEN"_s));
-    program.status();
-    EXPECT_TRUE(wasSent());
+    EXPECT_EQ(program.status(), 3);
+    EXPECT_TRUE(codes(program.json()).contains(u"secret.untrusted"_s));
+    EXPECT_FALSE(wasSent());
 
-    m_node.asked.clear();
-    TerminalProgram seated({u"check"_s, file}, environment(u"ROLLCALL_TOKEN"_s));
-    EXPECT_TRUE(seated.asks()) << seated.said.toStdString();
-    EXPECT_TRUE(m_node.asked.isEmpty()) << "nothing is sent before the answer";
+    Program({u"check"_s, u"--trust"_s, file}, environment(u"ROLLCALL_TOKEN"_s)).status();
+    EXPECT_TRUE(wasSent());
 }
 
 TEST_F(LiveTrust, AtATerminalItAsksFirst)

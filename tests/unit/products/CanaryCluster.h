@@ -204,6 +204,8 @@ inline FakeHttp::Reply CanaryTest::reply(const HttpRequest &request)
     };
     if (path == QStringLiteral("/api/v4/users/me"))
         return recorded(QStringLiteral("users-me"));
+    if (path == QStringLiteral("/api/v4/license/client"))
+        return recorded(QStringLiteral("license-client-anonymous"));
     if (path == QStringLiteral("/api/v4/users/me/teams"))
         return recorded(QStringLiteral("teams-mine"));
     if (path.startsWith(QStringLiteral("/api/v4/teams/waepbkmbu3rdjgb5n1tggujdka/channels/name/probe")))

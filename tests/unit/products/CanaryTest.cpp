@@ -34,6 +34,22 @@ TEST_F(CanaryTest, TellsWhetherItsAccountIsABot)
     EXPECT_EQ(fact<SettingsFact>(u"app2 canary.account"_s)->values.value(u"canary.account"_s), u"bot"_s);
 }
 
+TEST_F(CanaryTest, OnEntryOnlyABotPosts)
+{
+    for (const QString &host : {u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.4"_s})
+        replies[u"GET %1 /api/v4/license/client"_s.arg(host)] = FakeHttp::answer(200, R"({"SkuShortName":"entry"})");
+    replies[u"GET /api/v4/users/me/teams"_s] = FakeHttp::recorded(readData(u"mattermost/5.35.4/teams-mine.http"_s));
+    replies[u"GET 127.0.0.3 /api/v4/users/me"_s] =
+        FakeHttp::answer(200, R"({"id":"s3mru3cws3mru3cws3mru3cwab","is_bot":true})");
+    runRound();
+    EXPECT_GT(posts, 0);
+    for (const auto &request : http.requests)
+        EXPECT_TRUE(request->method == "GET" || request->url.host() == u"127.0.0.3")
+            << qPrintable(request->url.toString());
+    EXPECT_EQ(outcome(u"app1 canary.edition"_s).failure, NetFailure::BadRequest);
+    EXPECT_TRUE(outcome(u"app1 canary.edition"_s).detail.contains(u"bot account"));
+}
+
 TEST_F(CanaryTest, TheTokenGoesWithEverything)
 {
     runRound();

@@ -205,24 +205,6 @@ TEST_F(AgreementsTest, SeveralProcessesLoseNothing)
     }
 }
 
-TEST_F(AgreementsTest, OwnVariablesGoAnywhereWhereThatWasSaid)
-{
-    Agreements agreements(m_path);
-    Agreement own = token();
-    own.kind = Agreement::Kind::Environment;
-    own.name = u"ROLLCALL_TOKEN"_s;
-    EXPECT_FALSE(agreements.covers(own));
-    agreements.agreeToOwnVariables();
-    EXPECT_TRUE(agreements.covers(own));
-    own.name = u"AWS_SECRET_ACCESS_KEY"_s;
-    EXPECT_FALSE(agreements.covers(own));
-    own.name = u"MY_ROLLCALL_TOKEN"_s;
-    EXPECT_FALSE(agreements.covers(own));
-    own.name = u"ROLLCALL_TOKEN"_s;
-    own.kind = Agreement::Kind::File;
-    EXPECT_FALSE(agreements.covers(own));
-}
-
 TEST_F(AgreementsTest, ADemonstrationSpeaksForItsOwnSecretsWhileItRuns)
 {
     const QTemporaryDir demo(QDir::tempPath() + u"/rollcall-demo-XXXXXX"_s);

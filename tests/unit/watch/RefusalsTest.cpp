@@ -37,6 +37,12 @@ protected:
         make(std::move(file)).start();
     }
     int askedOfAll(const QString &path) const { return asked(0, path) + asked(1, path) + asked(2, path); }
+    int passwordsSentTo(const QString &path) const
+    {
+        return static_cast<int>(std::ranges::count_if(m_http.requests, [&path](const auto &request) {
+            return request->url.path() == path && !request->secretHeaders.empty();
+        }));
+    }
     /// The sentence and the advice of the first finding with this code.
     std::string said(Code code) const
     {
@@ -98,7 +104,7 @@ TEST_F(Refusals, ALoginThatFailsWithTheDatabaseIsRepeated)
     EXPECT_EQ(askedOfAll(LoginPath), during + 1);
 }
 
-TEST_F(Refusals, Wso2GetsAWrongPasswordOnlyEveryHalfHour)
+TEST_F(Refusals, Wso2GetsAWrongPasswordOnce)
 {
     for (const auto &[product, path] : {std::pair{u"wso2-mi"_s, u"/management/login"_s},
                                         {u"wso2-apim"_s, u"/api/am/gateway/v2/server-startup-healthcheck"_s}}) {
@@ -110,17 +116,15 @@ TEST_F(Refusals, Wso2GetsAWrongPasswordOnlyEveryHalfHour)
         m_clock.advance(10min);
         m_watch->probeNow();
         m_clock.advance(10min);
-        EXPECT_EQ(asked(0, path), 1);
+        EXPECT_EQ(passwordsSentTo(path), 1);
         EXPECT_THAT(said(Code::AuthRejected), HasSubstr("Check the user and password"));
         m_watch->retryLogins();
-        m_clock.advance(10min);
-        EXPECT_EQ(asked(0, path), 2);
-        m_clock.advance(30min);
-        EXPECT_EQ(asked(0, path), 3) << "the refusal may have come from a user store that was down";
+        m_clock.advance(40min);
+        EXPECT_EQ(passwordsSentTo(path), 2);
     }
 }
 
-TEST_F(Refusals, AProbeOfTheFileRecoversFromAPassingRefusal)
+TEST_F(Refusals, AProbeOfTheFileSendsAWrongPasswordOnce)
 {
     ClusterFile file = withLogin(1);
     GenericProbe probe;
@@ -131,11 +135,17 @@ TEST_F(Refusals, AProbeOfTheFileRecoversFromAPassingRefusal)
     file.probes.push_back(probe);
     m_replies[probe.path] = FakeHttp::answer(401, {});
     make(std::move(file)).start();
-    m_clock.advance(1min);
-    EXPECT_TRUE(has(Code::ProbeFailed));
+    m_clock.advance(40min);
+    EXPECT_EQ(passwordsSentTo(probe.path), 1);
+    EXPECT_FALSE(has(Code::ProbeFailed)) << "it is not checked any more";
+    EXPECT_THAT(said(Code::SelfPath), HasSubstr("the password was refused and is not sent again"));
+
+    m_environment.secrets[u"PASSWORD"_s] = "corrected-password";
     m_replies[probe.path] = FakeHttp::answer(200, {});
-    m_clock.advance(1min);
-    EXPECT_FALSE(has(Code::ProbeFailed));
+    m_watch->setFile(m_file);
+    m_clock.advance(2min);
+    EXPECT_GT(passwordsSentTo(probe.path), 1);
+    EXPECT_FALSE(has(Code::SelfPath));
 }
 
 TEST_F(Refusals, ABundleSendsAWrongPasswordOncePerNode)
@@ -163,7 +173,7 @@ TEST_F(Refusals, ABundleSendsAWrongPasswordOncePerNode)
         m_clock.advance(1s);
         EXPECT_EQ(status, 401);
     }
-    EXPECT_EQ(asked(0, path), 1);
+    EXPECT_EQ(passwordsSentTo(path), 1);
 }
 
 TEST_F(Refusals, RestrictedAdministratorsAreToldTheSetting)
