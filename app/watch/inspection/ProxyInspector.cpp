@@ -112,6 +112,16 @@ void ProxyInspector::begin(const HostMachine &machine)
 void ProxyInspector::finish()
 {
     m_asked = std::ssize(std::exchange(m_collection, nullptr)->commands());
+    const QString configuration = u"configuration"_s;
+    const bool isUnloaded = m_outputs.value(u"reload"_s).startsWith("unloaded");
+    m_asked -= m_outputs.remove(u"reload"_s);
+    // Until its reload, the proxy goes by the files as they were.
+    if (!isUnloaded)
+        m_loaded = m_outputs.value(configuration);
+    else if (!m_loaded.isEmpty())
+        m_outputs.insert(configuration, m_loaded);
+    if (isUnloaded && m_reason.isEmpty())
+        m_reason = u"its configuration has changed, and has not been reloaded"_s;
     report();
     Q_EMIT looked();
 }

@@ -36,6 +36,7 @@ private:
     QSet<Code> m_symptoms;
     QByteArray m_output;
     QMap<QString, QByteArray> m_outputs;
+    QByteArray m_loaded;    ///< the last configuration that the proxy was using
     QByteArray m_formerWay; ///< the output of WayCommand in the look before
     QString m_reason;
     std::optional<ProxyErrors> m_errors; ///< that were last judged

@@ -25,7 +25,8 @@ protected:
     {
         QDir(m_sshd.path({})).mkpath(u"tools"_s);
         m_sshd.write(u"tools/nginx"_s,
-                     filledIn("#!/bin/sh\nexec /usr/sbin/nginx -e stderr -p @DIR@ -c @DIR@/proxy.conf \"$@\"\n"));
+                     filledIn("#!/bin/sh\necho >>@DIR@/calls\n"
+                              "exec /usr/sbin/nginx -e stderr -p @DIR@ -c @DIR@/proxy.conf \"$@\"\n"));
         QFile::setPermissions(m_sshd.path(u"tools/nginx"_s), QFile::ReadOwner | QFile::ExeOwner);
         m_sshd.write(u"sshd.conf"_s,
                      m_sshd.read(u"sshd.conf"_s) + filledIn("SetEnv PATH=@DIR@/tools:/usr/bin:/bin HOME=@DIR@\n"));
@@ -54,7 +55,7 @@ protected:
     }
     void stop()
     {
-        m_proxy.kill();
+        m_proxy.terminate(); // nginx then ends its workers
         m_proxy.waitForFinished();
         m_clients.clear();
     }
@@ -258,6 +259,27 @@ TEST_F(ProxyInspection, AHealthyWatchFindsAFaultAndItsReplayAgrees)
     Program replay({u"replay"_s, m_sshd.path(u"recording"_s), u"--json"_s});
     EXPECT_EQ(replay.status(), 0);
     EXPECT_TRUE(hasEnded(replay)) << replay.out.toStdString();
+}
+
+TEST_F(ProxyInspection, ASettingIsNotCorrectedBeforeTheReload)
+{
+    nginx("600s", "20s");
+    start(m_sshd.read(u"proxy.conf"_s).replace("master_process off;", "user root;"), m_sshd.path(u"tools/nginx"_s));
+    const QDateTime loaded = QDateTime::currentDateTimeUtc();
+    m_file.insert(u"interval", u"1s"_s);
+    const auto watch = run({u"watch"_s, u"--trust"_s});
+    const auto isFound = [&watch] {
+        return watch->out.endsWith('\n') && watch->lines().back().contains("proxy_read_timeout is only 20 s");
+    };
+    ASSERT_TRUE(waitUntil(isFound)) << watch->errors.toStdString();
+    // A process's age is known to the second.
+    ASSERT_TRUE(waitUntil([&loaded] { return loaded.secsTo(QDateTime::currentDateTimeUtc()) > 3; }));
+    m_sshd.write(u"proxy.conf"_s, m_sshd.read(u"proxy.conf"_s).replace(" 20s", " 600s"));
+    const qsizetype looks = m_sshd.read(u"calls"_s).size();
+    ASSERT_TRUE(waitUntil([&] { return m_sshd.read(u"calls"_s).size() > looks + 9; }));
+    EXPECT_TRUE(isFound()) << watch->out.toStdString();
+    ASSERT_EQ(QProcess::execute(m_sshd.path(u"tools/nginx"_s), {u"-s"_s, u"reload"_s}), 0);
+    EXPECT_TRUE(waitUntil([&] { return watch->out.endsWith('\n') && !isFound(); })) << watch->out.toStdString();
 }
 
 TEST_F(ProxyInspection, ItsErrorLogIsJudgedByAWatchItsReplayAndACheck)
