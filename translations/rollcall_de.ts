@@ -18526,10 +18526,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Den Container mit dem Image von {from} starten; bis dahin schlägt diese Prüfung fehl</translation>
     </message>
     <message>
-        <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
-        <translation>der Canary schreibt auf {nodes} als Person, daher zählen seine gelöschten Beiträge zu den 10.000 Nachrichten, die Entry anzeigt</translation>
-    </message>
-    <message>
         <source>PostgreSQL {version} is new enough.</source>
         <translation>PostgreSQL {version} ist neu genug.</translation>
     </message>
@@ -20455,10 +20451,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>die letzten {attempts} Versuche schlugen fehl</translation>
     </message>
     <message>
-        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Wählen Sie dann „Jetzt prüfen“, oder starten Sie Rollcall neu. Ein abgelehntes Passwort wird zurückgehalten, weil Wiederholungen das Konto sperren würden.</translation>
-    </message>
-    <message>
         <source>a test user cannot log in</source>
         <translation>ein Testbenutzer kann sich nicht anmelden</translation>
     </message>
@@ -20501,10 +20493,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>Eine private Datei ersetzt den Schlüsselbund. Sie muss Ihnen gehören, und niemand sonst darf sie lesen (chmod 600).</translation>
-    </message>
-    <message>
-        <source>there are open problems, which other checks describe</source>
-        <translation>es gibt offene Probleme, die andere Prüfungen beschreiben</translation>
     </message>
     <message>
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
@@ -20975,6 +20963,30 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Check that there is room in {backupFolder}</source>
         <translation>Prüfen, ob in {backupFolder} Platz ist</translation>
+    </message>
+    <message>
+        <source>there are no open problems beyond those that other checks report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
+        <translation>Ein abgelehntes Passwort wird erst wieder gesendet, wenn es sich ändert, weil sonst das Konto gesperrt werden könnte. Für einen weiteren Versuch wählen Sie „Jetzt prüfen“, oder führen Sie rollcall trust mit der Cluster-Datei aus.</translation>
+    </message>
+    <message>
+        <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a public address, which gets no secret without TLS</source>
+        <translation>eine öffentliche Adresse, die ohne TLS kein Secret erhält</translation>
+    </message>
+    <message>
+        <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
+        <translation>der Canary kann auf {nodes} nicht schreiben, weil die gelöschten Beiträge einer Person zu den 10.000 Nachrichten zählen, die Entry anzeigt</translation>
     </message>
 </context>
 <context>
@@ -22758,6 +22770,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>No answer</source>
         <translation>Keine Antwort</translation>
     </message>
+    <message>
+        <source>Not sent</source>
+        <translation>Nicht gesendet</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22823,6 +22839,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>The secret goes only to the addresses ticked below.</source>
         <translation>Das Secret geht nur an die unten angehakten Adressen.</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted, through the proxy %1.</source>
+        <translation>Das Secret geht nur an die unten angehakten Adressen, an solche mit http:// unverschlüsselt über den Proxy %1.</translation>
     </message>
 </context>
 <context>

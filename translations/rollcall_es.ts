@@ -18526,10 +18526,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Iniciar el contenedor con la imagen de {from}; hasta entonces, esta comprobación falla</translation>
     </message>
     <message>
-        <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
-        <translation>el canary publica como una persona en {nodes}, así que sus mensajes eliminados cuentan entre los 10 000 que muestra Entry</translation>
-    </message>
-    <message>
         <source>PostgreSQL {version} is new enough.</source>
         <translation>PostgreSQL {version} es lo bastante reciente.</translation>
     </message>
@@ -20455,10 +20451,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>fallaron los últimos {attempts} intentos</translation>
     </message>
     <message>
-        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Después elija «Comprobar ahora» o reinicie Rollcall. Una contraseña rechazada se retiene, porque repetirla bloquearía la cuenta.</translation>
-    </message>
-    <message>
         <source>a test user cannot log in</source>
         <translation>un usuario de prueba no puede iniciar sesión</translation>
     </message>
@@ -20501,10 +20493,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>Un archivo privado sustituye al llavero. Debe ser suyo, y nadie más debe poder leerlo (chmod 600).</translation>
-    </message>
-    <message>
-        <source>there are open problems, which other checks describe</source>
-        <translation>hay problemas abiertos, que describen otras comprobaciones</translation>
     </message>
     <message>
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
@@ -20975,6 +20963,30 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Check that there is room in {backupFolder}</source>
         <translation>Comprobar que hay espacio en {backupFolder}</translation>
+    </message>
+    <message>
+        <source>there are no open problems beyond those that other checks report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
+        <translation>Una contraseña rechazada no se vuelve a enviar hasta que cambie, porque podría bloquear la cuenta. Para probarla una vez más, elija «Comprobar ahora» o ejecute rollcall trust con el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a public address, which gets no secret without TLS</source>
+        <translation>una dirección pública, que no recibe ningún secreto sin TLS</translation>
+    </message>
+    <message>
+        <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
+        <translation>el canary no puede publicar en {nodes}, porque los mensajes eliminados de una persona cuentan entre los 10 000 que muestra Entry</translation>
     </message>
 </context>
 <context>
@@ -22758,6 +22770,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>No answer</source>
         <translation>Sin respuesta</translation>
     </message>
+    <message>
+        <source>Not sent</source>
+        <translation>No enviado</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22823,6 +22839,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>The secret goes only to the addresses ticked below.</source>
         <translation>El secreto solo se envía a las direcciones marcadas abajo.</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted, through the proxy %1.</source>
+        <translation>El secreto solo se envía a las direcciones marcadas abajo; a las que usan http://, sin cifrar y a través del proxy %1.</translation>
     </message>
 </context>
 <context>

@@ -18526,10 +18526,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Démarrer le conteneur avec l’image de {from}&#xa0;; cette vérification échoue d’ici là</translation>
     </message>
     <message>
-        <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
-        <translation>le canari publie en tant que personne sur {nodes}, donc ses messages supprimés comptent parmi les 10 000 qu’affiche Entry</translation>
-    </message>
-    <message>
         <source>PostgreSQL {version} is new enough.</source>
         <translation>PostgreSQL {version} est assez récent.</translation>
     </message>
@@ -20455,10 +20451,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>les {attempts} dernières tentatives ont échoué</translation>
     </message>
     <message>
-        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>Choisissez ensuite «&#xa0;Vérifier maintenant&#xa0;» ou relancez Rollcall. Un mot de passe refusé est retenu, car le répéter verrouillerait le compte.</translation>
-    </message>
-    <message>
         <source>a test user cannot log in</source>
         <translation>un utilisateur de test ne peut pas se connecter</translation>
     </message>
@@ -20501,10 +20493,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>Un fichier privé remplace le trousseau. Il doit vous appartenir, et personne d’autre ne doit pouvoir le lire (chmod 600).</translation>
-    </message>
-    <message>
-        <source>there are open problems, which other checks describe</source>
-        <translation>il y a des problèmes en cours, décrits par d’autres contrôles</translation>
     </message>
     <message>
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
@@ -20975,6 +20963,30 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Check that there is room in {backupFolder}</source>
         <translation>Vérifier qu’il y a de la place dans {backupFolder}</translation>
+    </message>
+    <message>
+        <source>there are no open problems beyond those that other checks report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
+        <translation>Un mot de passe refusé n’est plus envoyé tant qu’il ne change pas, car cela pourrait verrouiller le compte. Pour le réessayer une fois, choisissez «&#xa0;Vérifier maintenant&#xa0;» ou lancez rollcall trust avec le fichier du cluster.</translation>
+    </message>
+    <message>
+        <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a public address, which gets no secret without TLS</source>
+        <translation>une adresse publique, qui ne reçoit aucun secret sans TLS</translation>
+    </message>
+    <message>
+        <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
+        <translation>le canari ne peut pas publier sur {nodes}, car les messages supprimés d’une personne comptent parmi les 10 000 qu’affiche Entry</translation>
     </message>
 </context>
 <context>
@@ -22758,6 +22770,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>No answer</source>
         <translation>Pas de réponse</translation>
     </message>
+    <message>
+        <source>Not sent</source>
+        <translation>Non envoyé</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22823,6 +22839,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>The secret goes only to the addresses ticked below.</source>
         <translation>Le secret n’est envoyé qu’aux adresses cochées ci-dessous.</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted, through the proxy %1.</source>
+        <translation>Le secret n’est envoyé qu’aux adresses cochées ci-dessous, et en clair via le proxy %1 à celles en http://.</translation>
     </message>
 </context>
 <context>

@@ -18308,10 +18308,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{from} のイメージでコンテナーを起動（起動するまでこの確認は失敗します）</translation>
     </message>
     <message>
-        <source>the canary posts as a person on {nodes}, so its deleted posts count towards the 10,000 messages that Entry shows</source>
-        <translation>{nodes}でカナリアが一般ユーザーとして投稿しているため、削除済みの投稿もEntryで表示できる10,000件に数えられます</translation>
-    </message>
-    <message>
         <source>PostgreSQL {version} is new enough.</source>
         <translation>PostgreSQL {version} は要件を満たしています。</translation>
     </message>
@@ -20222,10 +20218,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>直近 {attempts} 回がすべて失敗しました</translation>
     </message>
     <message>
-        <source>Then choose Check Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
-        <translation>その後「今すぐチェック」を選ぶか、Rollcallを再起動します。繰り返すとアカウントがロックされるため、拒否されたパスワードの再送は控えます。</translation>
-    </message>
-    <message>
         <source>a test user cannot log in</source>
         <translation>テストユーザーがログインできません</translation>
     </message>
@@ -20268,10 +20260,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>A private file stands in for the keychain. Make it your own, and let nobody else read it (chmod 600).</source>
         <translation>キーチェーンの代わりに非公開ファイルを使用しています。所有者を自分にし、他のユーザーが読めないようにします（chmod 600）。</translation>
-    </message>
-    <message>
-        <source>there are open problems, which other checks describe</source>
-        <translation>未解決の問題があります（内容は他のチェックを参照）</translation>
     </message>
     <message>
         <source>Users may be affected: {failed} of the last {count} requests failed.</source>
@@ -20740,6 +20728,30 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Check that there is room in {backupFolder}</source>
         <translation>{backupFolder} の空き容量を確認</translation>
+    </message>
+    <message>
+        <source>there are no open problems beyond those that other checks report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
+        <translation>アカウントがロックされるおそれがあるため、拒否されたパスワードは変更されるまで再送しません。もう一度試すには、「今すぐチェック」を選ぶか、クラスターファイルを指定してrollcall trustを実行します。</translation>
+    </message>
+    <message>
+        <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a public address, which gets no secret without TLS</source>
+        <translation>パブリックアドレスのため、TLSなしではシークレットを送信しません</translation>
+    </message>
+    <message>
+        <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
+        <translation>一般ユーザーの削除済みの投稿はEntryで表示できる10,000件に数えられるため、{nodes}ではカナリアが投稿できません</translation>
     </message>
 </context>
 <context>
@@ -22515,6 +22527,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>No answer</source>
         <translation>応答なし</translation>
     </message>
+    <message>
+        <source>Not sent</source>
+        <translation>送信していません</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTestDialog</name>
@@ -22580,6 +22596,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>The secret goes only to the addresses ticked below.</source>
         <translation>シークレットは下でチェックを入れたアドレスにのみ送信されます。</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted, through the proxy %1.</source>
+        <translation>シークレットは下でチェックを入れたアドレスにのみ送信されます。http://のアドレスには、プロキシ%1を経由して暗号化せずに送信されます。</translation>
     </message>
 </context>
 <context>
