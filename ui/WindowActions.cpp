@@ -236,7 +236,8 @@ void WindowActions::showAbout()
                                 tr("Rollcall %1").arg(QStringLiteral(ROLLCALL_VERSION)), QMessageBox::Close, &m_window);
     box->setInformativeText(tr("Watches the nodes of self-hosted clusters one by one and says what is wrong.\n\n"
                                "Free software: GNU General Public License, version 3 or later. No account, no "
-                               "telemetry, no calls to anything but the clusters you open."));
+                               "telemetry, no calls to anything but your clusters, your alert channels and, when you "
+                               "ask, the list of releases."));
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->open();
 }

@@ -312,7 +312,8 @@ void AlertCall::take(const HttpResult &result)
     parts.removeAll(QString());
     finish({m_access.channel.isMail() ? result.answered() : result.status / 100 == 2,
             parts.join(u": "_s) + channelRemedyOf(m_access.channel, result), retryAfterOf(result, m_clock.utc()),
-            receiptFailureOf(m_access, result)});
+            receiptFailureOf(m_access, result),
+            m_access.channel.isMail() && result.answered() && !result.detail.isEmpty()});
 }
 
 void AlertCall::finish(const AlertReceipt &receipt)

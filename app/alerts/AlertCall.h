@@ -23,6 +23,7 @@ struct AlertReceipt
     QString answer = {}; ///< one English line without secrets
     Milliseconds retryAfter{0};
     Failure failure = Failure::NotTaken;
+    bool lacksRecipients = false; ///< it was accepted, but not for all of them
 };
 
 /// One attempt to send one alert. Destroying it cancels the attempt, and never waits for a server.

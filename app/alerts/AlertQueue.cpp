@@ -111,6 +111,7 @@ void AlertQueue::settle(const QJsonObject &alert, const AlertReceipt &receipt)
     using Failure = AlertReceipt::Failure;
     const TimePoint now = m_clock->now();
     m_answer = receipt.answer;
+    m_lacksRecipients = receipt.lacksRecipients;
     // What is not retried soon is a trouble at once.
     m_failures = receipt.isAccepted ? 0 : std::max(m_failures + 1, receipt.failure == Failure::NotTaken ? 1 : 2);
     if (!receipt.isAccepted && receipt.failure != Failure::Unconfirmed) {

@@ -29,7 +29,7 @@ public:
     bool isEmpty() const { return m_waiting.isEmpty() && m_unconfirmed.empty(); }
     bool hasFailed() const { return m_failures > 0; }
     /// Why messages keep failing; empty if they do not.
-    QString trouble() const { return m_failures > 1 ? m_answer : QString(); }
+    QString trouble() const { return m_failures > 1 || m_lacksRecipients ? m_answer : QString(); }
 
 private:
     struct Unconfirmed
@@ -48,7 +48,8 @@ private:
     int m_givenUp = 0;
     int m_failures = 0; ///< in a row
     QString m_answer;
-    QDateTime m_notBefore; ///< as the service asked
+    bool m_lacksRecipients = false; ///< the last message did
+    QDateTime m_notBefore;          ///< as the service asked
     TimePoint m_retryAt;
 };
 

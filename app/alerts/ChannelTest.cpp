@@ -30,7 +30,10 @@ void ChannelTest::send()
     QJsonObject alert = testAlert(m_file.name, m_means.clock.utc());
     if (m_pages)
         alert.insert(u"pages", true);
-    m_call = std::make_unique<AlertCall>(m_means, access.value(), alert, done);
+    m_call = std::make_unique<AlertCall>(m_means, access.value(), alert, [done](AlertReceipt receipt) {
+        receipt.isAccepted = receipt.isAccepted && !receipt.lacksRecipients;
+        done(receipt);
+    });
 }
 
 } // namespace rollcall

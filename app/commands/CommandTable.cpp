@@ -44,7 +44,7 @@ constexpr std::array Commands{
                    "The exit status works with Nagios and Icinga.\n\n"
                    "Exit status: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_L1,
                .examples = {{{"Check a cluster"_L1, "check production.json"_L1},
-                             {"Also look for causes in the logs"_L1, "check production.json --logs"_L1}}}},
+                             {"Ask for access to the logs, and wait for them"_L1, "check production.json --logs"_L1}}}},
     CommandRow{.name = "status"_L1,
                .read = StatusCommand::readArguments,
                .usage = "status"_L1,

@@ -103,6 +103,12 @@ class User:
         self.logins.append(data)
         return AuthResult(success=data.password == KEY.encode(), handled=False, message=self.refusal)
 
+    async def handle_RCPT(self, server, session, envelope, address, options):
+        if address.startswith('gone@'):
+            return '550 5.1.1 no such user'
+        envelope.rcpt_tos.append(address)
+        return '250 OK'
+
     async def handle_DATA(self, server, session, envelope):
         self.got['email'].append(email.message_from_bytes(envelope.content, policy=email.policy.strict))
         return '250 queued'
@@ -182,6 +188,9 @@ class Alerts(unittest.TestCase):
 
     def test_refusals_are_explained(self):
         user = User(self, self.UNASKED).listen()
+        user.mail['to'] = ['ops@example.com', 'gone@example.com', 'dev@example.com']
+        self.assertIn('refused the recipient gone@example.com: 550 5.1.1', user.send_test(2, '--trust')['email'])
+        self.assertEqual(len(user.got['email']), 1)
         user.http.status = 404
         user.secret('password', 'not-the-password')
         answers = user.send_test(2, '--trust')
