@@ -9,8 +9,8 @@
 namespace rollcall {
 
 /// An alert reaches more people than the logs and settings that it quotes. Returns it, or what is stored about it,
-/// without e-mail addresses, user names, users' IP addresses, quoted values and freely chosen settings. The addresses
-/// of servers stay. A command that needs a hidden value is left out, and its step gets `commandHidden`.
+/// without e-mail addresses, user names, users' IP addresses, what users wrote and freely chosen settings. The
+/// addresses of servers stay. A command that needs a hidden value is left out, and its step gets `commandHidden`.
 QJsonObject withoutPeople(const QJsonObject &alert, const ClusterState &state);
 
 } // namespace rollcall

@@ -19,7 +19,7 @@ struct BundleOptions
     QDateTime from; ///< of logs, trends, incidents and recordings; invalid: two weeks before `to`
     QDateTime to;   ///< invalid: now
     qint64 mostBytes = qint64{50} * 1000 * 1000; ///< of all files before compression, shared fairly among the nodes
-    RedactionMode mode = RedactionMode::Secrets;
+    RedactionMode mode = RedactionMode::People;
     bool hasLogs = true;
     bool asksHosts = true; ///< run the fixed commands over ssh where the cluster file allows it
     QString encryptTo;     ///< an OpenPGP key; empty: not encrypted

@@ -205,7 +205,7 @@ void Staging::StagedWriter::finish(BundleFile::Status status, const QString &rea
     m_file.status = status;
     m_file.reason = m_staging.redacted(reason);
     m_file.size = 0;
-    m_file.hidden = {};
+    const RedactionCounts before = std::exchange(m_file.hidden, {});
     if (isOpaque(m_file.path, m_start)) {
         m_file.status = BundleFile::Status::Skipped;
         m_file.reason = Opaque;
@@ -213,7 +213,7 @@ void Staging::StagedWriter::finish(BundleFile::Status status, const QString &rea
     if (m_file.hasContent()) {
         m_file.size = place.size;
         m_file.hidden = m_stream.counts();
-        m_file.hidden.identities += m_userText ? m_userText->hidden() : 0;
+        m_file.hidden.identities += before.identities + (m_userText ? m_userText->hidden() : 0);
         m_file.hidden.named = std::max(m_file.hidden.named, configuration.hidden); // the stream counts some again
         if (!configuration.isReadable)
             addReason(m_file, u"hidden whole, because its settings could not be read"_s);
@@ -246,8 +246,8 @@ Result<std::unique_ptr<Staging>> Staging::make(const QString &folder, std::share
     data->folder = std::move(made.value());
     data->redaction = std::move(redaction);
     data->mode = mode;
-    if (mode == RedactionMode::Identities)
-        data->pseudonyms = std::make_unique<Pseudonyms>();
+    if (mode != RedactionMode::Secrets)
+        data->pseudonyms = std::make_unique<Pseudonyms>(mode == RedactionMode::People);
     return std::unique_ptr<Staging>(new Staging(std::move(data)));
 }
 

@@ -35,10 +35,11 @@ public:
                                                  RedactionMode mode);
     ~Staging() override;
 
-    /// `file` describes it: path, source, node and time. Paths are made safe and unique. If more than `most` bytes
-    /// arrive, only the newest lines are kept, and the file is partial; 0: no limit. Archives, databases and memory
-    /// dumps cannot be redacted and are listed as skipped, except for profiles and this program's recordings. A
-    /// Mattermost configuration, recognised by its file name, keeps only the texts that are known to be plain.
+    /// `file` describes it: path, source, node, time, and what was hidden before. Paths are made safe and unique. If
+    /// more than `most` bytes arrive, only the newest lines are kept, and the file is partial; 0: no limit. Archives,
+    /// databases and memory dumps cannot be redacted and are listed as skipped, except for profiles and this program's
+    /// recordings. A Mattermost configuration, recognised by its file name, keeps only the texts that are known to be
+    /// plain.
     std::unique_ptr<Writer> create(BundleFile file, qint64 most = 0);
     /// A whole file at once.
     void add(BundleFile file, const QByteArray &content);
@@ -52,7 +53,7 @@ public:
     Result<std::unique_ptr<QIODevice>> open(const QString &path) const override;
     const Redaction &redaction() const;
     RedactionMode mode() const;
-    /// For names that are to be replaced or kept; null unless identities are hidden, too.
+    /// For names that are to be replaced or kept; null if only secrets are hidden.
     Pseudonyms *pseudonyms() const;
     /// A short text as it would be in a file of this bundle.
     QString redacted(const QString &text) const;

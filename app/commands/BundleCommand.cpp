@@ -86,10 +86,11 @@ Result<BundleWish> readBundleWish(const CommandArguments &arguments)
     }
     if (arguments.isSet(u"redact"_s)) {
         const QString mode = arguments.value(u"redact"_s);
-        if (mode != "secrets"_L1 && mode != "identities"_L1)
-            return usageError(u"--redact takes secrets or identities"_s +
-                              didYouMean(mode, {u"secrets"_s, u"identities"_s}));
-        wish.mode = mode == "identities"_L1 ? RedactionMode::Identities : RedactionMode::Secrets;
+        const std::optional<RedactionMode> named = redactionModeNamed(mode);
+        if (!named)
+            return usageError(u"--redact takes secrets, people or identities"_s +
+                              didYouMean(mode, {u"secrets"_s, u"people"_s, u"identities"_s}));
+        wish.mode = *named;
     }
     wish.encryptTo = arguments.value(u"encrypt-to"_s);
     if (arguments.isSet(u"encrypt-to"_s) && wish.encryptTo.isEmpty())
@@ -106,7 +107,7 @@ OptionRows BundleCommand::options()
         {"o"_L1, "OUT.zip"_L1, "the archive to write"_L1},
         {"since"_L1, "DURATION"_L1, "how far back to collect logs and history (default: 14d)"_L1},
         {"max-size"_L1, "BYTES"_L1, "size limit for all files before compression (default: 50M)"_L1},
-        {"redact"_L1, "MODE"_L1, "secrets (default), or identities to hide names and addresses too"_L1},
+        {"redact"_L1, "MODE"_L1, "what to hide: only secrets, also people (default), or identities for servers too"_L1},
         {"encrypt-to"_L1, "KEY"_L1, "encrypt for this OpenPGP key; writes only OUT.zip.gpg"_L1},
         {"no-logs"_L1, {}, "leave out the logs"_L1},
         {"verify"_L1, {}, "check that the bundle FILE is intact"_L1},

@@ -20,7 +20,7 @@ struct BundleWish
     QString output;                    ///< Collect: the archive to write
     std::optional<Milliseconds> since; ///< how far back logs and history reach; absent: as far as usual
     std::optional<qint64> mostBytes;
-    RedactionMode mode = RedactionMode::Secrets;
+    RedactionMode mode = RedactionMode::People;
     QString encryptTo; ///< an OpenPGP key; empty: not encrypted
     bool hasLogs = true;
     bool usesKnownCauses = true;

@@ -161,18 +161,19 @@ constexpr std::array Commands{
                       {"Show all commands, ask once, and run them"_L1,
                        "guide production.json upgrade --to 11.7.13 --run"_L1}}},
         .sendsAlerts = true},
-    CommandRow{.name = "bundle"_L1,
-               .options = BundleCommand::options,
-               .read = BundleCommand::readArguments,
-               .usage = "bundle (FILE | --demo) -o OUT"_L1,
-               .summary = "Collect a troubleshooting bundle"_L1,
-               .details =
-                   "The bundle has the state, configuration, logs and profiles of the nodes, with secrets hidden.\n"
-                   "Collecting it changes nothing in the cluster, and works while some nodes are down.\n\n"
-                   "Exit status: 0 complete, 1 a part is missing (see the manifest), 2 nothing was written.\n"
-                   "With --verify: 0 intact, 2 changed. With --open: that of the worst finding.\n"_L1,
-               .examples = {{{"Collect a bundle"_L1, "bundle production.json -o bundle.zip"_L1},
-                             {"Show the findings in it"_L1, "bundle --open bundle.zip"_L1}}}},
+    CommandRow{
+        .name = "bundle"_L1,
+        .options = BundleCommand::options,
+        .read = BundleCommand::readArguments,
+        .usage = "bundle (FILE | --demo) -o OUT"_L1,
+        .summary = "Collect a troubleshooting bundle"_L1,
+        .details =
+            "The bundle has the state, configuration, logs and profiles of the nodes, with secrets and people hidden.\n"
+            "Collecting it changes nothing in the cluster, and works while some nodes are down.\n\n"
+            "Exit status: 0 complete, 1 a part is missing (see the manifest), 2 nothing was written.\n"
+            "With --verify: 0 intact, 2 changed. With --open: that of the worst finding.\n"_L1,
+        .examples = {{{"Collect a bundle"_L1, "bundle production.json -o bundle.zip"_L1},
+                      {"Show the findings in it"_L1, "bundle --open bundle.zip"_L1}}}},
     CommandRow{.name = "releases"_L1,
                .options = ReleasesCommand::options,
                .read = ReleasesCommand::readArguments,

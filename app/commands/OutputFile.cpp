@@ -81,7 +81,8 @@ Result<void> checkOutputFile(const QString &path, OutputKind kind)
 Result<void> saveOutputFile(const QString &path, OutputKind kind, const QByteArray &content)
 {
     const Result<void> allowed = checkOutputFile(path, kind);
-    return allowed ? namingPath(path, saveFile(path, content)) : allowed;
+    const auto save = kind == OutputKind::Report ? savePrivateFile : saveFile;
+    return allowed ? namingPath(path, save(path, content)) : allowed;
 }
 
 } // namespace rollcall

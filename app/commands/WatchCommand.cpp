@@ -100,8 +100,8 @@ Result<void> WatchCommand::start()
     if (!m_wish.recording.isEmpty()) {
         if (!prepared && prepared.error().code != "recording.no_space"_L1)
             return prepared.error();
-        m_recorder = std::make_unique<FlightRecorder>(m_wish.recording,
-                                                      FlightRecorder::Options{.retries = m_invocation.retries});
+        m_recorder = std::make_unique<FlightRecorder>(
+            m_wish.recording, FlightRecorder::Options{.retries = m_invocation.retries, .hidesPeople = true});
         connect(m_recorder.get(), &FlightRecorder::troubleChanged, this, [this] {
             // The signal is repeated as more data is lost, but each message is printed only once.
             const bool isNew = std::exchange(m_trouble, m_recorder->detail()) != m_recorder->detail();

@@ -177,7 +177,7 @@ void HtmlWriter::endCard()
 void HtmlWriter::code(const QString &text)
 {
     if (!text.isEmpty())
-        m_body += element(u"pre"_s, {text});
+        m_body += u"<pre>"_s + cleanedCommand(text).toHtmlEscaped() + u"</pre>"_s;
 }
 
 void HtmlWriter::foldedCode(const QString &summary, const QString &text)

@@ -67,7 +67,7 @@ void MarkdownWriter::instructions(const std::vector<Instruction> &all, Order ord
         lines << marker + (each.isTask ? u"[ ] "_s : QString()) + escaped(each.text);
         // Indented, because a command could close a fence.
         if (const QString indent = u'\n' + inside + u"    "_s; !each.command.isEmpty())
-            lines << indent + cleaned(each.command).replace(u'\n', indent) + u'\n';
+            lines << indent + cleanedCommand(each.command).replace(u'\n', indent) + u'\n';
         for (const QString &detail : each.details)
             lines << inside + u"- "_s + escaped(detail);
         if (!each.note.isEmpty())

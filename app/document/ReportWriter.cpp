@@ -43,10 +43,10 @@ void ReportWriter::strips(const std::vector<BarStrip> &all)
     paragraph({u"█ available, ▄ watched in part, ! degraded, × outage, ◆ planned, ? impact unknown, · not watched"_s});
 }
 
-QString ReportWriter::cleaned(const QString &text) const
+QString ReportWriter::cleaned(const QString &text, const Filter &filter)
 {
     QString result;
-    for (const QChar letter : m_filter ? m_filter(text) : text) {
+    for (const QChar letter : filter ? filter(text) : text) {
         if (letter.isPrint() || letter.isSurrogate() || letter == u'\n' || letter == u'\t')
             result += letter;
         else if (letter != u'\r')

@@ -40,8 +40,13 @@ public:
 
     virtual ~ReportWriter() = default;
 
-    /// Every later text goes through the filter before it is escaped.
-    void setFilter(std::function<QString(const QString &)> filter) { m_filter = std::move(filter); }
+    using Filter = std::function<QString(const QString &)>;
+    /// Every later text goes through the filter before it is escaped. Commands may have their own.
+    void setFilter(Filter filter, Filter ofCommands = {})
+    {
+        m_commandFilter = ofCommands ? std::move(ofCommands) : filter;
+        m_filter = std::move(filter);
+    }
 
     virtual void title(const QString &subject, const QString &headline) = 0;
     virtual void heading(const QString &text) = 0;
@@ -58,10 +63,14 @@ public:
 
 protected:
     /// Filtered, and without control characters other than line breaks and tabs.
-    QString cleaned(const QString &text) const;
+    QString cleaned(const QString &text) const { return cleaned(text, m_filter); }
+    QString cleanedCommand(const QString &command) const { return cleaned(command, m_commandFilter); }
 
 private:
-    std::function<QString(const QString &)> m_filter;
+    static QString cleaned(const QString &text, const Filter &filter);
+
+    Filter m_filter;
+    Filter m_commandFilter;
 };
 
 } // namespace rollcall

@@ -64,7 +64,7 @@ void TextWriter::instructions(const std::vector<Instruction> &all, Order order)
         add(isNumbered ? QString(m_indent + u"%1. "_s.arg(++number)) : m_indent, each.text);
         // Never broken, so that it can be pasted.
         if (!each.command.isEmpty())
-            m_text += u"       "_s + cleaned(each.command) + u'\n';
+            m_text += u"       "_s + cleanedCommand(each.command) + u'\n';
         for (const QString &detail : each.details)
             add(isNumbered ? u"     - "_s : u"      "_s, detail);
         if (!each.note.isEmpty())

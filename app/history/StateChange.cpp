@@ -3,9 +3,11 @@
 #include "history/StateChange.h"
 
 #include "base/Spreadsheet.h"
+#include "diagnosis/KnownServers.h"
 #include "diagnosis/Report.h"
 #include "health/state/PlannedWorkJson.h"
 #include "incidents/IncidentJson.h"
+#include "redaction/PeopleFilter.h"
 #include "redaction/Redaction.h"
 
 #include <QJsonArray>
@@ -228,7 +230,8 @@ QByteArray toCsv(const std::vector<StateChange> &changes)
                           change.before ? stateName(*change.before) : QString(), stateName(change.state->state)};
         for (const State state : {State::Critical, State::Warning, State::Unknown, State::Ok})
             cells.append(change.isWhole ? QString::number(change.nodesIn(state)) : QString());
-        cells << spreadsheetCell(codes.join(u' ')) << spreadsheetCell(change.verdict);
+        cells << spreadsheetCell(codes.join(u' '))
+              << spreadsheetCell(PeopleFilter(knownServers(*change.state)).text(change.verdict));
         text += cells.join(u',') + u"\r\n"_s;
     }
     return text.toUtf8();
@@ -241,10 +244,12 @@ QByteArray toJson(const std::vector<StateChange> &changes, const QString &cluste
         QJsonArray findings;
         for (const Finding &finding : change.state->findings)
             findings.append(toJson(*change.state->file, finding));
+        PeopleFilter people(knownServers(*change.state));
+        findings = people.json(findings).toArray();
         array.append(QJsonObject{{u"at"_s, change.utc.toUTC().toString(Qt::ISODateWithMs)},
                                  {u"before"_s, change.before ? QJsonValue(stateName(*change.before)) : QJsonValue()},
                                  {u"state"_s, stateName(change.state->state)},
-                                 {u"verdict"_s, change.verdict},
+                                 {u"verdict"_s, people.text(change.verdict)},
                                  {u"findings"_s, findings}});
     }
     return QJsonDocument(QJsonObject{{u"cluster"_s, cluster}, {u"changes"_s, array}}).toJson();

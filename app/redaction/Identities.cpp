@@ -27,6 +27,12 @@ constexpr std::array PublicDomains{
     "xmlsoap.org", "docker.io",      "docker.com",     "debian.org", "ubuntu.com", "prometheus.io", "root",
 };
 
+/// The logins of programs.
+constexpr std::array ServiceAccounts{
+    "barman",    "git",    "gitlab",   "gitlab-psql", "haproxy", "mattermost", "mmuser",     "nginx",    "patroni",
+    "pgbouncer", "portus", "postgres", "replicator",  "repmgr",  "rollcall",   "wso2carbon", "www-data",
+};
+
 /// Endings of host names outside of URLs. Not those that are common in names of files, packages and settings.
 constexpr WordSet Domains{
     "com", "net",      "org",      "edu",  "gov",         "mil",     "io",     "eu",      "de",     "at",
@@ -211,7 +217,12 @@ bool isHostName(QByteArrayView name, IdentityPlace place)
 
 // --- Learnt names
 
-LearntNames::LearntNames() : m_kept(PublicDomains.begin(), PublicDomains.end()) {}
+LearntNames::LearntNames(bool keepsServers)
+    : m_kept(PublicDomains.begin(), PublicDomains.end()), m_keepsServers(keepsServers)
+{
+    if (keepsServers)
+        m_kept.insert(ServiceAccounts.begin(), ServiceAccounts.end());
+}
 
 void LearntNames::learn(Kind kind, const QByteArray &name)
 {

@@ -21,7 +21,10 @@ class LastLetters;
 class LearntNames
 {
 public:
-    LearntNames();
+    explicit LearntNames(bool keepsServers = false);
+
+    /// Whether only people are hidden.
+    bool keepsServers() const { return m_keepsServers; }
 
     void learn(Pseudonyms::Kind kind, const QByteArray &name);
     void keep(const QByteArray &name) { m_kept.insert(name.toLower().toStdString()); }
@@ -51,6 +54,7 @@ private:
     std::map<std::size_t, std::vector<std::pair<QByteArray, Pseudonyms::Kind>>> m_learnt; ///< by the first two letters
     std::bitset<0x10000> m_starts; ///< the keys of that map; most texts need no further look
     std::set<std::string, std::less<>> m_kept;
+    bool m_keepsServers;
 };
 
 /// A text that identifies a person or a computer.

@@ -87,7 +87,7 @@ bool isImpersonal(QByteArrayView value)
 {
     // Longer numbers may be those of phones, and a date alone may be a birthday.
     static const QRegularExpression forms(QRegularExpression::anchoredPattern(QStringLiteral(
-        R"(«hidden:\w{8}»|<?(user|host|ip|mac)-\d+(@example\.invalid)?>?(:\d+)?|(127\.[\d.]+|localhost)(:\d+)?)"
+        R"(<?«(hidden(:\w{8})?|user|e-mail|address)»>?(:\d+)?|<?(user|host|ip|mac)-\d+(@example\.invalid)?>?(:\d+)?|(127\.[\d.]+|localhost)(:\d+)?)"
         R"(|(?i:true|false|yes|no|on|off|null|<?nil>?|none|\[filtered\]|\[redacted\])|[-*=]+|\[\]|\{\})"
         R"(|-?\d{1,6}(\.\d+)?( ?([nµm]?s|[mh%]|[kKMG]?i?B))?|0x[\da-f]+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})"
         R"(|\d{4}-\d\d-\d\d[T ]\d\d:[-+:.\d ZUTC]+)")));

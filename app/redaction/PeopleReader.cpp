@@ -8,6 +8,7 @@
 #include "redaction/LastLetters.h"
 #include "redaction/MailAddresses.h"
 #include "redaction/MattermostSecrets.h"
+#include "redaction/ServerNames.h"
 #include "redaction/WordSet.h"
 
 #include <algorithm>
@@ -20,6 +21,7 @@ constexpr qsizetype LongestUser = 256;
 
 /// The names of fields that hold users, in lower case and without signs.
 constexpr std::string_view UserFields[]{"login",
+                                        "by",
                                         "loginname",
                                         "cn",
                                         "sn",
@@ -101,7 +103,8 @@ bool isNoUser(QByteArrayView word)
                           "failure",   "error",      "unknown",    "cannot",  "could",      "unable",  "must",
                           "required",  "incorrect",  "wrong",      "empty",   "denied",     "the",     "is",
                           "was",       "not",        "run",        "id",      "me",         "all",     "here",
-                          "channel",   "resource",   "connection", "timeout", "permission", "user",    "EOF"});
+                          "channel",   "resource",   "connection", "timeout", "permission", "user",    "EOF",
+                          "person",    "program"});
 }
 
 /// Numbers, Mattermost's ids and UUIDs name nobody, and link the entries of a log.
@@ -249,6 +252,12 @@ void PeopleReader::takeAtSign(qsizetype begin, qsizetype end)
         return add(mail, Pseudonyms::Kind::Mail);
     const QByteArrayView before = m_cursor.text.first(begin);
     const TextRange name{end, endOfUnicodeName(m_cursor.text, end)};
+    if (m_cursor.names->keepsServers() && m_cursor.names->keeps(m_cursor.between(name.begin, name.end))) { // joe@app1
+        qsizetype user = begin;
+        while (is(m_cursor.charAt(user - 1), Word) && m_cursor.charAt(user - 2) != '\\')
+            --user;
+        return add(isSharedLogin(m_cursor.between(user, begin)) ? TextRange() : TextRange{user, begin});
+    }
     // Not a key such as "@timestamp", the scope of a package, or an argument such as `-H @file` and `| @tsv`.
     const qsizetype quotes = endOf(Quote, m_cursor.text, name.end);
     const bool isOther = (quotes > name.end && m_cursor.charAt(quotes) == ':') ||

@@ -14,7 +14,7 @@ struct Pseudonyms::Private
     mutable std::mutex mutex;
     std::map<std::pair<Kind, QByteArray>, QByteArray> pseudonyms;
     std::map<Kind, int> counts;
-    std::shared_ptr<const LearntNames> names = std::make_shared<LearntNames>();
+    std::shared_ptr<const LearntNames> names;
 
     /// Files that are being redacted keep the names they began with.
     template <class Change>
@@ -28,7 +28,10 @@ struct Pseudonyms::Private
     }
 };
 
-Pseudonyms::Pseudonyms() : d(std::make_unique<Private>()) {}
+Pseudonyms::Pseudonyms(bool keepsServers) : d(std::make_unique<Private>())
+{
+    d->names = std::make_shared<LearntNames>(keepsServers);
+}
 
 Pseudonyms::~Pseudonyms() = default;
 

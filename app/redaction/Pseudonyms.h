@@ -18,7 +18,8 @@ class Pseudonyms
 public:
     enum class Kind { Mail, Ip, Mac, Host, User };
 
-    Pseudonyms();
+    /// `keepsServers`: only people are replaced.
+    explicit Pseudonyms(bool keepsServers = false);
     ~Pseudonyms();
     Pseudonyms(const Pseudonyms &) = delete;
     Pseudonyms &operator=(const Pseudonyms &) = delete;

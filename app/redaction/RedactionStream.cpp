@@ -6,6 +6,7 @@
 #include "redaction/Identities.h"
 #include "redaction/JsonLayers.h"
 #include "redaction/Redaction.h"
+#include "redaction/ServerNames.h"
 #include "redaction/TerminalSequences.h"
 
 #include <QHashFunctions>
@@ -64,11 +65,28 @@ private:
 
 } // namespace
 
+QString redactionModeName(RedactionMode mode)
+{
+    return QString::fromLatin1(mode == RedactionMode::Secrets  ? "secrets"
+                               : mode == RedactionMode::People ? "people"
+                                                               : "identities");
+}
+
+std::optional<RedactionMode> redactionModeNamed(const QString &name)
+{
+    for (const RedactionMode mode : {RedactionMode::Secrets, RedactionMode::People, RedactionMode::Identities}) {
+        if (redactionModeName(mode) == name)
+            return mode;
+    }
+    return std::nullopt;
+}
+
 struct RedactionStream::Private
 {
     const Redaction &redaction;
     Pseudonyms *pseudonyms;
     RedactionCounts counts;
+    TextSource source;
     SecretScan scan;
     QByteArray block;
     qsizetype done = 0;              ///< size of the part that was returned before
@@ -128,6 +146,8 @@ void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
         ranges.push_back(known);
     }
     scan.skipTo(end);
+    if (names && names->keepsServers())
+        dropServers(text, source, *names, ranges);
     sortAndJoin(ranges);
 
     if (out.isEmpty())
@@ -177,7 +197,7 @@ void RedactionStream::Private::count(HiddenBy by)
 }
 
 RedactionStream::RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms, TextSource source)
-    : d(new Private{redaction, pseudonyms, {}, SecretScan(source), {}, 0, 0, {}, {}})
+    : d(new Private{redaction, pseudonyms, {}, source, SecretScan(source), {}, 0, 0, {}, {}})
 {}
 
 RedactionStream::~RedactionStream() = default;

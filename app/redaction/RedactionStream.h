@@ -6,6 +6,7 @@
 
 #include <QByteArray>
 #include <memory>
+#include <optional>
 
 namespace rollcall {
 
@@ -14,8 +15,13 @@ class Redaction;
 /// What is removed from an export besides secrets.
 enum class RedactionMode {
     Secrets,
-    Identities, ///< also e-mail, IP and MAC addresses, host names and user names, replaced by consistent pseudonyms
+    People,     ///< also users, their e-mail and IP addresses, and what they wrote
+    Identities, ///< also the names and addresses of servers
 };
+
+/// As in `--redact` and in a bundle's manifest.
+QString redactionModeName(RedactionMode mode);
+std::optional<RedactionMode> redactionModeNamed(const QString &name);
 
 /// How many places were hidden, by reason.
 struct RedactionCounts
@@ -23,7 +29,7 @@ struct RedactionCounts
     qint64 known = 0;      ///< secrets that the program holds
     qint64 named = 0;      ///< values of names that indicate a secret
     qint64 patterns = 0;   ///< text in the form of a token or key
-    qint64 identities = 0; ///< only with RedactionMode::Identities
+    qint64 identities = 0; ///< people, and servers with RedactionMode::Identities
     qint64 total() const { return known + named + patterns + identities; }
     bool operator==(const RedactionCounts &) const = default;
 };

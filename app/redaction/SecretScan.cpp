@@ -7,6 +7,7 @@
 #include "redaction/DataSourceErrors.h"
 #include "redaction/DatabaseErrors.h"
 #include "redaction/EchoedCommands.h"
+#include "redaction/EnvironmentErrors.h"
 #include "redaction/ErrorChains.h"
 #include "redaction/IdentityFilter.h"
 #include "redaction/JsonLayers.h"
@@ -289,6 +290,8 @@ void SecretScan::takeCommandLine(QByteArrayView word)
     // PASSWORD 'x' and IDENTIFIED BY 'x' in SQL; `invalid token "x"`
     const qsizetype quote = endOf(Quote, m_cursor.text, from);
     if (quote > from && from == m_cursor.at + 1 && !is(m_cursor.charAt(quote), Quote)) {
+        const TextRange repeated = quotedFromEnvironment(m_cursor.text, m_cursor.name);
+        m_hider.hide(repeated.begin, repeated.end, HiddenBy::Pattern);
         constexpr qsizetype Shortest = 6;
         const qsizetype end = endBefore(Quote | Blank, m_cursor.text, quote);
         const bool isShort = end - quote < Shortest || !is(m_cursor.charAt(end), Quote);

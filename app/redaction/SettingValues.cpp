@@ -58,8 +58,25 @@ QString withGroupsMarked(const QString &text, const QRegularExpression &pattern,
     return marked + text.mid(at);
 }
 
-QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Redaction &redaction, qint64 &hidden)
+constexpr auto PluginsPrefix = "PluginSettings.Plugins."_L1;
+
+/// A plugin declares its settings, but below them it may use anything as a name, such as users or keys. `depth`: 1 for
+/// a section.
+bool isPlainName(const QString &parent, const QString &name, int depth)
 {
+    constexpr int DepthOfSettings = 4;
+    static const QRegularExpression Declared(uR"(\A(?:[A-Za-z_]{1,48}|[a-z_]{1,24}\d{1,3}[a-z_]{0,24})\z)"_s);
+    return !parent.startsWith(PluginsPrefix, Qt::CaseInsensitive) ||
+           (depth == DepthOfSettings && name.contains(Declared));
+}
+
+QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Redaction &redaction, qint64 &hidden,
+                         int depth = 1)
+{
+    if (value.isDouble() && !isPlainNumber(path, value.toDouble())) {
+        ++hidden;
+        return markOf(value.toVariant().toString(), redaction);
+    }
     if (value.isString()) {
         const QString text = exportedSetting(path, value.toString(), redaction);
         hidden += text != value.toString() ? 1 : 0;
@@ -68,7 +85,7 @@ QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Red
     if (value.isArray()) {
         QJsonArray items;
         for (const auto item : value.toArray())
-            items.append(exportedValue(path, item, redaction, hidden));
+            items.append(exportedValue(path, item, redaction, hidden, depth + 1));
         return items;
     }
     if (!value.isObject())
@@ -77,12 +94,22 @@ QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Red
     const QString prefix = path.isEmpty() ? path : QString(path + u'.');
     const QJsonObject given = value.toObject();
     QJsonObject members;
-    for (auto it = given.begin(); it != given.end(); ++it)
-        members.insert(it.key(), exportedValue(QString(prefix + it.key()).left(LongestPath), *it, redaction, hidden));
+    for (auto it = given.begin(); it != given.end(); ++it) {
+        const QString name = isPlainName(path, it.key(), depth) ? it.key() : markOf(it.key(), redaction);
+        hidden += name != it.key() ? 1 : 0;
+        members.insert(name,
+                       exportedValue(QString(prefix + it.key()).left(LongestPath), *it, redaction, hidden, depth + 1));
+    }
     return members;
 }
 
 } // namespace
+
+bool isPlainNumber(const QString &path, double number)
+{
+    constexpr double ShortestPin = 1000;
+    return std::abs(number) < ShortestPin || !path.startsWith(PluginsPrefix, Qt::CaseInsensitive);
+}
 
 QString exportedUrl(const QString &text, const Redaction &redaction)
 {

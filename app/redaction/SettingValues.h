@@ -17,6 +17,9 @@ class Redaction;
 /// stay.
 QString exportedSetting(const QString &path, const QString &text, const Redaction &redaction);
 
+/// Whether the number in this setting may be shown. A plugin's may be a PIN, unless it is too short for one.
+bool isPlainNumber(const QString &path, double number);
+
 /// A URL with marks for all but its scheme, host and port. Any other text is a mark.
 QString exportedUrl(const QString &text, const Redaction &redaction);
 

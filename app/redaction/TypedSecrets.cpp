@@ -29,6 +29,15 @@ QString hiddenIn(const QString &text, const QRegularExpression &spoken)
     return Redaction().text(text).replace(mark, u"«hidden»"_s).replace(spoken, u"\\1«hidden»"_s);
 }
 
+/// With masks for `$NAME`, `${NAME}` and `$(…)`.
+QString withoutSubstitutions(QString command)
+{
+    // Nothing is filled in between single quotes, and `$(echo X)` only repeats what was typed.
+    static const QRegularExpression filledIn(
+        uR"('[^']*'(*SKIP)(*F)|\\.(*SKIP)(*F)|\$\((?!\s*(?:echo|printf)\b)[^()=']*\)|(?<![\w$])\$(?:\{\w+\}|[A-Z_]\w*))"_s);
+    return command.replace(filledIn, u"****"_s);
+}
+
 } // namespace
 
 QString withoutTypedSecrets(const QString &text)
@@ -44,14 +53,6 @@ QString noticeWithoutSecrets(const QString &text)
     return hiddenIn(text, spoken);
 }
 
-QString withoutSubstitutions(QString command)
-{
-    // Nothing is filled in between single quotes, and `$(echo X)` only repeats what was typed.
-    static const QRegularExpression filledIn(
-        uR"('[^']*'(*SKIP)(*F)|\\.(*SKIP)(*F)|\$\((?!\s*(?:echo|printf)\b)[^()=']*\)|(?<![\w$])\$(?:\{\w+\}|[A-Z_]\w*))"_s);
-    return command.replace(filledIn, u"****"_s);
-}
-
 bool mayHoldSecret(const QString &command)
 {
     static const QRegularExpression likely(
@@ -60,10 +61,11 @@ bool mayHoldSecret(const QString &command)
         uR"(|(?:\bsudo\b[^|;&]*?\s-[a-z]*S|passwd\b)[^|;&]*<<<\s*(?!["']?\*{4}))"
         uR"(|\b(?:mysql|mariadb)[\w-]*\s(?:[^|;&]*\s)?-p(?!["']?\*{4})\S)"
         uR"(|\b(?:pro|ua)\s+attach\s+[^\s"*-])"
-        uR"(|(?i:\s--?[\w-]*(?:key|pass(?:word|wd)?|pw|token|secret|regcode)[\s=]+["']?[^\s"'*/~.-]))"
-        // A word of capitals, small letters and digits that is no part of a path or a version.
-        uR"(|(?<![\w/.+~-])(?=\w*[a-z])(?=\w*[A-Z])(?=\w*\d)[A-Za-z\d]{8,}(?![\w/.=+~-]))"_s);
-    return withoutSubstitutions(command).contains(likely);
+        uR"(|\b(?:wso2update|sshpass)[^;&|]*\s-p[\s="']*[^\s="'$*])"
+        uR"(|(?i:\s--?[\w-]*(?:(?:activation|api|access|secret|license)-?key|pass(?:word|wd)?|pw|token|secret|regcode)[\s=]+["']?[^\s"'*/~.-]))"_s);
+    const auto looksSecret = [](const QString &text) { return Redaction().text(text) != text; };
+    const QString masked = withoutSubstitutions(command);
+    return masked.contains(likely) || (looksSecret(command) && looksSecret(masked));
 }
 
 } // namespace rollcall

@@ -13,9 +13,7 @@ QString withoutTypedSecrets(const QString &text);
 /// The same for a text to all users, in which `your password is unchanged` has to stay.
 QString noticeWithoutSecrets(const QString &text);
 
-/// A shell command with masks for what the shell only fills in on the host: `$NAME`, `${NAME}` and `$(…)`.
-QString withoutSubstitutions(QString command);
-/// A guess, good enough for a warning.
+/// Whether a shell command spells out a secret. One that the shell only fills in on the host does not count.
 bool mayHoldSecret(const QString &command);
 
 } // namespace rollcall

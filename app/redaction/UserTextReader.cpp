@@ -7,12 +7,15 @@
 #include "redaction/QuotedValues.h"
 #include "redaction/WordComparison.h"
 #include "redaction/WordEnds.h"
+#include "redaction/WordSet.h"
 
 namespace rollcall {
 
 namespace {
 
 constexpr qsizetype LongestFieldName = 64;
+/// What a finding has instead of an id.
+constexpr std::string_view Shortened = "…";
 
 bool isAmong(char c, std::string_view signs)
 {
@@ -133,14 +136,15 @@ qsizetype storedFileAfter(QByteArrayView text, qsizetype slash)
 {
     const auto takeFolder = [&] {
         const qsizetype begin = std::min(slash + 1, text.size());
-        slash = endOf(Letter | Digit, text, begin);
+        slash = beginsWith(text.sliced(begin), Shortened) ? begin + qsizetype(Shortened.size())
+                                                          : endOf(Letter | Digit, text, begin);
         return charIn(text, slash) == '/' ? text.sliced(begin, slash - begin) : QByteArrayView();
     };
     const QByteArrayView top = takeFolder();
     const QByteArrayView owner = takeFolder();
-    const bool isUpload = equals(top, "users")
-                              ? (isMattermostId(owner) || equals(owner, "nouser")) && isMattermostId(takeFolder())
-                              : equals(top, "uploads") && owner.size() == 32;
+    const auto isId = [](QByteArrayView folder) { return isMattermostId(folder) || beginsWith(folder, Shortened); };
+    const bool isUpload = equals(top, "users") ? (isId(owner) || equals(owner, "nouser")) && isId(takeFolder())
+                                               : equals(top, "uploads") && owner.size() == 32;
     return isUpload ? slash + 1 : 0;
 }
 
@@ -156,6 +160,7 @@ const std::vector<TextRange> &UserTextReader::read(QByteArrayView line)
     m_more.clear();
     findQuotedValues(line, m_more);
     findNamesInPaths(line, m_more);
+    findDocuments(line);
     if (m_scope == UserTextScope::Quotations)
         findListedLabels(line, m_more);
     for (const TextRange &range : m_more)
@@ -163,6 +168,33 @@ const std::vector<TextRange> &UserTextReader::read(QByteArrayView line)
     if (!m_more.empty())
         joinRanges(m_found);
     return m_found;
+}
+
+/// Servers have no documents or photos of their own, so such a name is a user's wherever it stands.
+void UserTextReader::findDocuments(QByteArrayView line)
+{
+    static constexpr WordSet Endings{"pdf", "PDF",  "doc",  "docx", "xls", "xlsx", "ppt",  "pptx", "odt",
+                                     "ods", "odp",  "rtf",  "eml",  "jpg", "JPG",  "jpeg", "png",  "PNG",
+                                     "gif", "heic", "HEIC", "mp3",  "mp4", "mov",  "MOV"};
+    constexpr qsizetype LongestName = 255;
+    for (qsizetype dot = 0; (dot = line.indexOf('.', dot)) >= 0; ++dot) {
+        const qsizetype end = endOf(Letter | Digit, line, dot + 1);
+        if (end - dot < 4 || end - dot > 5 || !Endings.contains(line.sliced(dot + 1, end - dot - 1)) ||
+            (charIn(line, end) == '.' && is(charIn(line, end + 1), Letter)))
+            continue;
+        const auto beginsName = [line](qsizetype at) {
+            const QByteArrayView before = line.first(at);
+            return at == 0 || isAmong(before.back(), "/\"=[\t") ||
+                   (charIn(line, at - 2) == '\\' && isAmong(before.back(), "nrt")) ||
+                   std::ranges::any_of(std::array{": ", " '", "file ", "image ", "attachment "},
+                                       [before](std::string_view lead) { return hasEnding(before, lead); });
+        };
+        qsizetype begin = dot;
+        while (dot - begin < LongestName && !beginsName(begin))
+            --begin;
+        if (dot - begin < LongestName)
+            m_more.push_back({begin, dot});
+    }
 }
 
 qsizetype UserTextReader::readOpenValue(QByteArrayView line)
@@ -302,7 +334,9 @@ qsizetype UserTextReader::readPair(Passage &passage, qsizetype sign)
     const QByteArrayView before = text.first(sign - key.size());
     if (before.endsWith('?') || before.endsWith('&') || hasEnding(before, "\\u0026") || hasEnding(before, "&amp;"))
         return m_fields.safeParameters.contains(key) ? begin : add(text, begin, endOfBareValue(text, begin, true));
-    if (isSafe(passage, key))
+    const bool isSetting = m_scope == UserTextScope::Sentence && key.front() >= 'A' && key.front() <= 'Z' &&
+                           !m_fields.withSpaces.contains(key);
+    if (isSetting || isSafe(passage, key))
         return begin;
     if (is(charIn(text, endOfBackslashes(text, begin)), Quote))
         return readQuotedValue(passage, begin);

@@ -13,6 +13,7 @@ namespace rollcall {
 enum class UserTextScope {
     Log,
     Quotations, ///< the file's own JSON keys are safe, but its texts may quote a log
+    Sentence,   ///< one such text; names in capitals are those of settings and variables
 };
 
 /// Finds what users may have written in the lines of a log: the values of all fields and parameters that are not known
@@ -51,6 +52,7 @@ private:
     qsizetype readJson(Passage &passage, qsizetype quote);
     qsizetype readPair(Passage &passage, qsizetype sign);
     qsizetype readQuotedValue(const Passage &passage, qsizetype begin);
+    void findDocuments(QByteArrayView line);
     qsizetype readLead(QByteArrayView text, Lead lead);
     qsizetype add(QByteArrayView text, qsizetype begin, qsizetype end);
 

@@ -8,10 +8,12 @@
 #include "health/wording/Phrases.h"
 #include "incidents/IncidentFinding.h"
 #include "incidents/IncidentStory.h"
+#include "redaction/PeopleFilter.h"
 #include "redaction/Redaction.h"
 #include "redaction/TypedSecrets.h"
 #include "report/IncidentCharts.h"
 #include "report/IncidentWording.h"
+#include "report/ReportPrivacy.h"
 #include "report/period/Availability.h"
 #include <QJsonArray>
 #include <span>
@@ -284,7 +286,9 @@ QString exactLength(qint64 seconds, const Wording &wording)
 
 AccountRow accountRowOf(const IncidentCase &of, const Wording &wording)
 {
-    return AccountBuilder(of, wording).row();
+    AccountRow row = AccountBuilder(of, wording).row();
+    row.servers = knownServers(of);
+    return row;
 }
 
 Account accountOf(const IncidentCase &of, const Wording &wording, const ClusterState *present)
@@ -317,7 +321,7 @@ QJsonObject caseJson(const IncidentCase &of)
     json[u"affectedSeconds"] = of.incident.feltSeconds() < 0 ? QJsonValue() : of.incident.feltSeconds();
     json[u"unverified"] = !of.incident.obstacle.isEmpty();
     json[u"watchedSeconds"] = watchedSeconds(of);
-    return json;
+    return PeopleFilter(row.servers).json(json).toObject();
 }
 
 } // namespace rollcall

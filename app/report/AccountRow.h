@@ -23,11 +23,20 @@ struct AccountRow
     bool isOngoing = false;
     std::optional<qint64> failedRequests = {}; ///< of users, in all; absent: not counted
     QJsonObject json = {};                     ///< for scripts, in English and without secrets
-    QString length = {};    ///< `6 min`, or `at least 6 min`: time that was not watched does not count
-    QStringList notes = {}; ///< its acknowledgements
-    bool isPlanned = false; ///< in a period: an incident that began in maintenance, and did not outlast it
+    QString length = {};      ///< `6 min`, or `at least 6 min`: time that was not watched does not count
+    QStringList notes = {};   ///< its acknowledgements
+    bool isPlanned = false;   ///< in a period: an incident that began in maintenance, and did not outlast it
+    QStringList servers = {}; ///< whose addresses its texts may show to others
 
     bool operator==(const AccountRow &) const = default;
 };
+
+inline QStringList serversIn(const std::vector<AccountRow> &rows)
+{
+    QStringList servers;
+    for (const AccountRow &row : rows)
+        servers << row.servers;
+    return servers;
+}
 
 } // namespace rollcall

@@ -11,9 +11,9 @@
 #include "health/wording/Phrases.h"
 #include "history/samples/ObservationSamples.h"
 #include "incidents/IncidentStory.h"
-#include "redaction/Redaction.h"
 #include "redaction/TypedSecrets.h"
 #include "report/IncidentCharts.h"
+#include "report/ReportPrivacy.h"
 #include <QFileInfo>
 #include <QJsonArray>
 
@@ -71,11 +71,11 @@ void writeMoments(ReportWriter &out, const std::vector<ChangeLine> &lines)
     out.table({u"Time (UTC)"_s, u"Event"_s}, rows);
 }
 
-QByteArray redactedReport(ReportFormat format, const std::function<void(ReportWriter &)> &write)
+QByteArray redactedReport(ReportFormat format, const QStringList &servers,
+                          const std::function<void(ReportWriter &)> &write)
 {
-    const Redaction redaction;
     const auto written = [&](ReportWriter &&out) {
-        out.setFilter([&redaction](const QString &text) { return redaction.text(text); });
+        hideSecretsAndPeople(out, servers);
         write(out);
         return out.finished().toUtf8();
     };
@@ -102,9 +102,10 @@ public:
         writeMoments(m_out, m_account.timeline);
         acknowledgements();
         notChecked();
-        m_out.paragraph({u"Written by Rollcall from %1. Secrets are hidden; names and addresses are not."_s.arg(
-                             m_case.isReplayed ? u"a recording"_s : u"its stored history"_s),
-                         u"label"_s});
+        m_out.paragraph(
+            {u"Written by Rollcall from %1. Secrets and users are hidden; servers' names and addresses are not."_s.arg(
+                 m_case.isReplayed ? u"a recording"_s : u"its stored history"_s),
+             u"label"_s});
     }
 
 private:
@@ -317,7 +318,7 @@ QByteArray accountTable(const QString &cluster, const std::vector<AccountRow> &r
                          {row.impact},
                          {row.failedRequests ? QString::number(*row.failedRequests) : QString()},
                          {row.json[u"code"].toString()}});
-    return redactedReport(ReportFormat::Markdown, [&](ReportWriter &out) {
+    return redactedReport(ReportFormat::Markdown, serversIn(rows), [&](ReportWriter &out) {
         out.table(
             {cluster, u"Severity"_s, u"Began (UTC)"_s, u"Lasted"_s, u"Impact"_s, u"Requests failed"_s, u"Finding"_s},
             cells);
@@ -326,7 +327,7 @@ QByteArray accountTable(const QString &cluster, const std::vector<AccountRow> &r
 
 QByteArray accountMarkdown(const QString &cluster, const Account &account)
 {
-    return redactedReport(ReportFormat::Markdown, [&](ReportWriter &out) {
+    return redactedReport(ReportFormat::Markdown, account.row.servers, [&](ReportWriter &out) {
         out.title(cluster, account.row.title);
         out.list(account.row.impact.split(u'\n'));
         writeMoments(out, account.timeline);
@@ -335,7 +336,7 @@ QByteArray accountMarkdown(const QString &cluster, const Account &account)
 
 QByteArray incidentReport(const IncidentCase &of, ReportFormat format)
 {
-    return redactedReport(format, [&of](ReportWriter &out) { IncidentSections(of, out).write(); });
+    return redactedReport(format, knownServers(of), [&of](ReportWriter &out) { IncidentSections(of, out).write(); });
 }
 
 } // namespace rollcall

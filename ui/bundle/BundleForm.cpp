@@ -49,10 +49,12 @@ BundleForm::BundleForm(OpenClusters &clusters, const Theme &theme, QWidget *pare
     m_span->addItem(tr("Last 2 weeks"), Usual);
     m_span->setCurrentIndex(3);
     m_hidden = row.addChoice(tr("H&ide:"), "bundleHidden");
-    m_hidden->addItem(tr("Secrets"), static_cast<int>(RedactionMode::Secrets));
-    m_hidden->addItem(tr("Secrets, names and addresses"), static_cast<int>(RedactionMode::Identities));
-    m_hidden->setToolTip(tr("Names and addresses of people and hosts are replaced by others, the same ones in all "
-                            "files."));
+    m_hidden->addItem(tr("Secrets only"), static_cast<int>(RedactionMode::Secrets));
+    m_hidden->addItem(tr("Secrets and people"), static_cast<int>(RedactionMode::People));
+    m_hidden->addItem(tr("Secrets, people and servers"), static_cast<int>(RedactionMode::Identities));
+    m_hidden->setCurrentIndex(1);
+    m_hidden->setToolTip(tr("Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the "
+                            "servers too leaves out the recording."));
     m_size = row.addChoice(tr("At &most:"), "bundleSize");
     for (const qint64 size : {10, 50, 200, 1000})
         m_size->addItem(QLocale().formattedDataSize(size * Megabyte, 0, QLocale::DataSizeSIFormat), size * Megabyte);

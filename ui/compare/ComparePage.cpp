@@ -323,7 +323,7 @@ void ComparePage::exportSheet()
             return;
         const QString text =
             path.endsWith(u".md", Qt::CaseInsensitive) ? sheet.toMarkdown(Wording::plain(heading, 400)) : sheet.toCsv();
-        if (const Result<void> saved = saveFile(path, text.toUtf8()); saved)
+        if (const Result<void> saved = savePrivateFile(path, text.toUtf8()); saved)
             Q_EMIT announced(tr("Exported to %1.").arg(path));
         else
             m_prompts.showError(this, tr("Cannot export the comparison"), tr("%1: %2").arg(path, saved.error().message),

@@ -70,7 +70,7 @@ RecordingDialog::RecordingDialog(const Theme &theme, Prompts &prompts, OpenClust
     };
     QLabel *note = label(u"recordingNote"_s);
     note->setText(tr("One file with the answers from this span. Rollcall can show the board from it on any machine. "
-                     "Secrets were hidden before they were recorded. Names, addresses and figures are included."));
+                     "Secrets and people are hidden. Figures and the servers' names and addresses are included."));
     card->addWidget(note);
 
     QFormLayout *form = newDialogForm(theme);

@@ -142,7 +142,7 @@ void AuditPage::exportChecks()
     m_prompts.askSaveFile(this, title(), u"audit.md"_s, [this, markdown = m_draft.markdown()](const QString &path) {
         if (path.isEmpty())
             return;
-        if (const Result<void> saved = saveFile(path, markdown.toUtf8()); !saved)
+        if (const Result<void> saved = savePrivateFile(path, markdown.toUtf8()); !saved)
             m_prompts.showError(this, tr("Cannot write the file"), tr("%1: %2").arg(path, saved.error().message), {});
         else
             Q_EMIT announced(tr("Wrote %1").arg(path));

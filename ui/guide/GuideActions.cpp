@@ -348,7 +348,7 @@ void GuidePage::save(const QString &title, const QString &proposed,
     m_prompts.askSaveFile(this, title, proposed, [this, content = std::move(content)](const QString &path) {
         if (path.isEmpty())
             return;
-        if (const Result<void> saved = saveFile(path, content(path)); !saved)
+        if (const Result<void> saved = savePrivateFile(path, content(path)); !saved)
             m_prompts.showError(this, tr("Cannot write the file"), tr("%1: %2").arg(path, saved.error().message), {});
         else
             Q_EMIT announced(tr("Wrote %1").arg(path));

@@ -6,6 +6,7 @@
 #include "health/wording/Phrases.h"
 #include "incidents/IncidentJson.h"
 #include "report/IncidentReport.h"
+#include "report/ReportPrivacy.h"
 #include "ui/models/Words.h"
 
 #include <QJsonArray>
@@ -198,8 +199,9 @@ QByteArray IncidentsModel::exported(const QString &path, const QString &cluster)
         if (!each.incident)
             continue;
         add(*each.incident);
-        std::ranges::move(each.incident->incident.rows(), std::back_inserter(incidents));
-        std::ranges::copy(each.incident->effects, std::back_inserter(incidents));
+        std::ranges::move(withoutPeople(each.incident->incident).rows(), std::back_inserter(incidents));
+        std::ranges::transform(each.incident->effects, std::back_inserter(incidents),
+                               [](const Incident &effect) { return withoutPeople(effect); });
     }
     if (reportFormatOf(path) == ReportFormat::Markdown)
         return accountTable(cluster, rows);

@@ -464,11 +464,12 @@ void IncidentsPage::saveReport()
     const auto write = [of = *item, source = m_source, range = period()](const QString &path) {
         const ReportFormat format = reportFormatOf(path).value_or(ReportFormat::Html);
         if (of.procedure)
-            return saveFile(path, format == ReportFormat::Html
-                                      ? reportHtml(*of.procedure->state, of.procedure->lastAt).toUtf8()
-                                      : accountMarkdown(of.procedure->state->plan->cluster, accountOf(*of.procedure)));
-        return saveFile(path, of.incident ? incidentReport(source->completed(*of.incident), format)
-                                          : periodReport(source->period(range.first, range.second), format));
+            return savePrivateFile(path,
+                                   format == ReportFormat::Html
+                                       ? reportHtml(*of.procedure->state, of.procedure->lastAt).toUtf8()
+                                       : accountMarkdown(of.procedure->state->plan->cluster, accountOf(*of.procedure)));
+        return savePrivateFile(path, of.incident ? incidentReport(source->completed(*of.incident), format)
+                                                 : periodReport(source->period(range.first, range.second), format));
     };
     const QString name = item->incident    ? u"incident-%1.html"_s.arg(item->row.incident)
                          : item->procedure ? u"procedure.html"_s
@@ -524,7 +525,7 @@ void IncidentsPage::exportAs()
         const QByteArray content = !showsChanges()                                  ? m_model.exported(path, cluster)
                                    : path.endsWith(u".json"_s, Qt::CaseInsensitive) ? toJson(changes, cluster)
                                                                                     : toCsv(changes);
-        if (const Result<void> saved = saveFile(path, content))
+        if (const Result<void> saved = savePrivateFile(path, content))
             Q_EMIT announced(tr("Exported to %1.").arg(path));
         else
             m_prompts.showError(this, tr("Cannot export the list"), tr("%1: %2").arg(path, saved.error().message), {});

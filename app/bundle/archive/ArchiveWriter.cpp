@@ -42,7 +42,7 @@ std::function<void(double)> partOf(const std::function<void(double)> &progress, 
 /// Words that the manifest always contains. A secret that is one of them is no secret.
 const QStringList &ownWords()
 {
-    static const QStringList words{u"rollcall cluster createdAt window redaction identities collectedAt"_s,
+    static const QStringList words{u"rollcall cluster createdAt window redaction people identities collectedAt"_s,
                                    u"partial refused skipped missing manifest.json README.txt findings.html"_s};
     return words;
 }

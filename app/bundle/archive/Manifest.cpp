@@ -30,11 +30,6 @@ QJsonValue orNull(const QString &text)
     return text.isEmpty() ? QJsonValue(QJsonValue::Null) : QJsonValue(text);
 }
 
-QString modeName(RedactionMode mode)
-{
-    return mode == RedactionMode::Identities ? u"identities"_s : u"secrets"_s;
-}
-
 QJsonObject fromFile(const BundleFile &file)
 {
     return {{u"path"_s, file.path},
@@ -97,7 +92,7 @@ QByteArray Manifest::toJson() const
         {u"cluster"_s, head.cluster},
         {u"createdAt"_s, fromTime(head.createdAt)},
         {u"window"_s, QJsonObject{{u"from"_s, fromTime(head.from)}, {u"to"_s, fromTime(head.to)}}},
-        {u"redaction"_s, QJsonObject{{u"mode"_s, modeName(head.mode)}, {u"hidden"_s, hidden}}},
+        {u"redaction"_s, QJsonObject{{u"mode"_s, redactionModeName(head.mode)}, {u"hidden"_s, hidden}}},
         {u"files"_s, list},
     };
     return QJsonDocument(document).toJson();
@@ -124,8 +119,8 @@ Result<Manifest> Manifest::parse(const QByteArray &text)
     manifest.head.from = toTime(window, "from"_L1);
     manifest.head.to = toTime(window, "to"_L1);
     const QJsonObject redaction = document.value("redaction"_L1).toObject();
-    const bool isIdentities = json::text(redaction, "mode"_L1) == modeName(RedactionMode::Identities);
-    manifest.head.mode = isIdentities ? RedactionMode::Identities : RedactionMode::Secrets;
+    manifest.head.mode =
+        redactionModeNamed(json::text(redaction, "mode"_L1).value_or(QString())).value_or(RedactionMode::Secrets);
     manifest.hidden = json::integer(redaction, "hidden"_L1).value_or(0);
     const QJsonArray files = document.value("files"_L1).toArray();
     for (const QJsonValue each : files) {

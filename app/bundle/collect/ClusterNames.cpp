@@ -2,7 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/ClusterNames.h"
 #include "cluster/ExtraSettings.h"
+#include "diagnosis/KnownServers.h"
+#include "redaction/Identities.h"
+#include "redaction/ServerNames.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <algorithm>
 
 namespace rollcall {
@@ -30,6 +35,7 @@ struct Names
 {
     QStringList hosts;
     QStringList users;
+    QStringList programs; ///< as they call themselves in the database
 
     /// Addresses are recognized by their form.
     void addHost(const QString &name)
@@ -65,7 +71,7 @@ struct Names
             for (const DatabaseFact::Session &session : database->sessions) {
                 addUser(session.user);
                 if (session.application != u"psql" && session.application != u"pg_dump")
-                    addUser(session.application);
+                    programs.append(session.application);
             }
             if (!database->sourceHost.startsWith(u'/'))
                 addHost(database->sourceHost);
@@ -147,9 +153,18 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
             nodes.append(target->settings.name);
     }
     names.hosts.removeDuplicates();
+    if (pseudonyms.names()->keepsServers()) {
+        pseudonyms.keep(knownServers(state) +
+                        addressesOfServers(QJsonDocument::fromJson(state.file->toJson()).object()));
+        names.users << names.programs.filter(u" "_s); // a title that somebody chose
+        names.users.removeIf([](const QString &user) { return isSharedLogin(user.toUtf8()); });
+    } else {
+        pseudonyms.keep(nodes);
+        pseudonyms.learnHosts(names.hosts);
+        names.programs.removeIf(isCommon);
+        names.users << names.programs;
+    }
     names.users.removeDuplicates();
-    pseudonyms.keep(nodes);
-    pseudonyms.learnHosts(names.hosts);
     pseudonyms.learnUsers(names.users);
 }
 

@@ -11,6 +11,7 @@
 #include "history/recording/RecordedRound.h"
 #include "history/recording/RecordingExport.h"
 #include "history/recording/RecordingRedaction.h"
+#include "history/recording/SharedRecording.h"
 #include "incidents/IncidentJson.h"
 #include "platform/PrivateFolder.h"
 
@@ -134,10 +135,19 @@ QString recordRound(const HistoryTask &task, const PrivateFolder &folder, QStrin
 
 void addRecording(const HistoryTask &task, QString &path, QString reason)
 {
-    const BundleFile description = describe(u"recording/recording.rollcall"_s);
+    BundleFile description = describe(u"recording/recording.rollcall"_s);
     if (!path.isEmpty()) {
         if (const Result<void> redacted = redactRecording(path, task.staging->redaction()); !redacted) {
             reason = redacted.error().message;
+            path.clear();
+        }
+    }
+    if (!path.isEmpty() && task.staging->mode() == RedactionMode::People) {
+        const Result<qint64> hidden = hidePeopleInRecording(path, task.staging->pseudonyms(), *task.isCancelled);
+        if (hidden) {
+            description.hidden.identities = hidden.value();
+        } else {
+            reason = hidden.error().message;
             path.clear();
         }
     }
@@ -227,7 +237,9 @@ void addJournals(const HistoryTask &task)
             continue;
         BundleFile description = describe(u"guide/"_s % info.fileName());
         description.source = u"journal of a guided procedure"_s;
-        task.staging->add(description, bundledJournal(text, task.staging->redaction()));
+        const QByteArray shown = bundledJournal(text, task.staging->redaction(), task.staging->pseudonyms());
+        description.hidden.identities = shown.count("«hidden»") + shown.count("«left out»");
+        task.staging->add(description, shown);
     }
 }
 

@@ -191,7 +191,7 @@ void HostCollector::endSettings(Machine &machine, const HostCommand &command, co
     FileSettings settings =
         readHostSettings(machine.machine, outcome, std::exchange(machine.settings, {}), m_staging->redaction());
     for (QJsonValueRef value : settings.values) { // under these keys, a host name would not be recognised
-        if (value.isString() && m_staging->pseudonyms())
+        if (value.isString() && m_staging->mode() == RedactionMode::Identities)
             value = QString::fromUtf8(m_staging->redaction().mark(value.toString().toUtf8()));
     }
     m_staging->add(describe(machine, command), QJsonDocument(settings.toJson()).toJson());

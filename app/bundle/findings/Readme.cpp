@@ -156,9 +156,9 @@ QString redactionText(const std::vector<BundleFile> &files, RedactionMode mode)
     for (const BundleFile &file : files)
         hidden += file.hidden.total();
     QString text = wrapped(
-        u"The tokens, passwords and keys that Rollcall uses for this cluster were removed, and all files were "
-        "then searched for them in the usual encodings. Whatever else looks like a secret was replaced, too: %1 places "
-        "in all. Equal marks stand for equal secrets."_s.arg(hidden),
+        u"%1 places were hidden in all. The tokens, passwords and keys that Rollcall uses for this cluster were "
+        "removed, and all files were then searched for them in the usual encodings. Whatever else looks like a secret "
+        "was replaced, too. Equal marks stand for equal secrets."_s.arg(hidden),
         {});
     text += wrapped(u"In a Mattermost configuration, only texts of settings that are known to be plain are readable, "
                     "and the scheme, host and port of URLs."_s,
@@ -171,6 +171,10 @@ QString redactionText(const std::vector<BundleFile> &files, RedactionMode mode)
         mode == RedactionMode::Identities
             ? u"Names of users and hosts, e-mail and network addresses were replaced by pseudonyms, the "
               "same in all files. In logs, only fields known to be safe keep their values. The names of the nodes stay, and so may a name in a sentence."_s
+        : mode == RedactionMode::People
+            ? u"Users, their e-mail and IP addresses were replaced by pseudonyms. In logs, only fields known to be "
+              u"safe "
+              "keep their values. The names and addresses of servers stay, and so may a name in a sentence."_s
             : u"Names of users and hosts, e-mail and network addresses were not hidden."_s,
         {});
     return text;

@@ -71,7 +71,7 @@ std::vector<DifferentSetting::Side> sidesOf(const QString &key, const std::vecto
             continue;
         }
         const bool isText = !value->isEmpty() && !isLiteral(config, key);
-        if (isText && kindOfSetting(key) == SettingKind::Secret)
+        if (isText ? kindOfSetting(key) == SettingKind::Secret : !isPlainNumber(key, value->toDouble()))
             return {};
         const QString shown = isText ? exportedSetting(key, *value, redaction) : *value;
         byValue[Wording::plain(redaction.text(shown), 200)].push_back(node->id);

@@ -153,11 +153,7 @@ Result<void> checkOwnCommand(const QString &command)
         return Error{
             u"procedure.value"_s,
             u"the command must be one line of up to 1000 visible characters; put a longer one into a script on the nodes"_s};
-    static const QRegularExpression ShortOption(uR"((wso2update|sshpass)[^;&|]*\s-p[\s="']*[^\s="'$*])"_s);
-    const auto hasSecret = [](const QString &text) {
-        return Redaction().text(text) != text || text.contains(ShortOption);
-    };
-    if (!command.isEmpty() && hasSecret(command) && hasSecret(withoutSubstitutions(command)))
+    if (mayHoldSecret(command))
         return Error{
             u"procedure.value"_s,
             u"the command seems to contain a secret, which the journal would keep; put it into a script on the nodes"_s};

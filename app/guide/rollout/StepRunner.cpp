@@ -8,6 +8,7 @@
 #include "guide/rollout/StepAdvice.h"
 #include "host/RemoteRun.h"
 #include "host/UserTerminal.h"
+#include "redaction/CommandOutput.h"
 #include "redaction/Redaction.h"
 
 #include <QRegularExpression>
@@ -199,7 +200,7 @@ void StepRunner::attach(const RemoteCommand &command)
     const CommandRun &run = *m_rollout.state().openRun();
     m_filter.emplace(
         [this, patterns = Redaction()](const QString &text) {
-            return patterns.text(m_rollout.withoutKnownSecrets(text), TextSource::ServerLog);
+            return outputWithoutRows(patterns.text(m_rollout.withoutKnownSecrets(text), TextSource::ServerLog));
         },
         run.bytes);
     m_remote = new RemoteRun(m_clock, run.id, command, this);

@@ -276,7 +276,7 @@ Job FlightRecorder::exportTo(const QString &path, const QDateTime &from, const Q
     job.onCancel([progress] { progress->isCancelled = true; });
     const auto reply = job.replyTo(std::move(done));
     const auto copy = [=, recording = m_path] {
-        reply.send(exportRecording(recording, path, from.toMSecsSinceEpoch(), to.toMSecsSinceEpoch(), *progress));
+        reply.send(exportSharedRecording(recording, path, from.toMSecsSinceEpoch(), to.toMSecsSinceEpoch(), *progress));
     };
     // Write everything that is queued first.
     m_thread.post([worker = m_worker, reply, copy, startExport = m_exports->poster()] {

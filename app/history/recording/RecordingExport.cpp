@@ -4,6 +4,7 @@
 
 #include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
+#include "history/recording/SharedRecording.h"
 #include "platform/SavedFile.h"
 
 #include <QFile>
@@ -26,13 +27,15 @@ constexpr qint64 Slice = qint64(5) * 60 * 1000;
 class RecordingExport
 {
 public:
-    RecordingExport(const QString &recording, const QString &path) : m_recording(recording), m_path(path) {}
+    RecordingExport(const QString &recording, const QString &path, bool hidesPeople)
+        : m_recording(recording), m_path(path), m_hidesPeople(hidesPeople)
+    {}
 
-    /// Checks whether there is anything to copy.
-    Result<void> look(qint64 from, qint64 to);
     Result<void> run(qint64 from, qint64 to, ExportProgress &progress);
 
 private:
+    /// Checks whether there is anything to copy.
+    Result<void> look(qint64 from, qint64 to);
     bool run(QSqlQuery &query, const QString &statement, const QVariantList &values = {});
     Result<void> write(const QString &part, qint64 from, qint64 to, ExportProgress &progress);
     Result<void> copyEntries(QSqlQuery &query, qint64 from, qint64 to, ExportProgress &progress);
@@ -43,6 +46,7 @@ private:
 
     const QString &m_recording;
     const QString &m_path;
+    bool m_hidesPeople;
     QSqlError m_error;
 };
 
@@ -67,9 +71,15 @@ Result<void> RecordingExport::look(qint64 from, qint64 to)
 
 Result<void> RecordingExport::run(qint64 from, qint64 to, ExportProgress &progress)
 {
+    if (Result<void> found = look(from, to); !found)
+        return found;
     const QString part = m_path + u".part"_s;
     QFile::remove(part);
     Result<void> result = write(part, from, to, progress);
+    if (result && m_hidesPeople) {
+        if (const Result<qint64> hidden = hidePeopleInRecording(part, nullptr, progress.isCancelled); !hidden)
+            result = hidden.error();
+    }
     if (const Result<void> placed = result ? commitFile(part, m_path) : Result<void>(); !placed)
         result = unwritable(placed.error().message);
     for (const QString &each : {u""_s, u"-wal"_s, u"-shm"_s, u"-journal"_s})
@@ -157,9 +167,13 @@ Result<void> RecordingExport::copyEntries(QSqlQuery &query, qint64 from, qint64 
 Result<void> exportRecording(const QString &recording, const QString &path, qint64 from, qint64 to,
                              ExportProgress &progress)
 {
-    RecordingExport made(recording, path);
-    const Result<void> found = made.look(from, to);
-    return found ? made.run(from, to, progress) : found;
+    return RecordingExport(recording, path, false).run(from, to, progress);
+}
+
+Result<void> exportSharedRecording(const QString &recording, const QString &path, qint64 from, qint64 to,
+                                   ExportProgress &progress)
+{
+    return RecordingExport(recording, path, true).run(from, to, progress);
 }
 
 } // namespace rollcall

@@ -21,5 +21,8 @@ struct ExportProgress
 /// Includes everything committed before the call. See FlightRecorder::exportTo().
 Result<void> exportRecording(const QString &recording, const QString &path, qint64 from, qint64 to,
                              ExportProgress &progress);
+/// The same without people, for others to open.
+Result<void> exportSharedRecording(const QString &recording, const QString &path, qint64 from, qint64 to,
+                                   ExportProgress &progress);
 
 } // namespace rollcall

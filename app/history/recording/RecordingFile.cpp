@@ -10,6 +10,7 @@
 #include "history/AgeLimit.h"
 #include "history/recording/ChangeRows.h"
 #include "history/recording/PackedContent.h"
+#include "history/recording/RecordedPeople.h"
 #include "redaction/SettingValues.h"
 
 #include <QJsonDocument>
@@ -110,7 +111,11 @@ QDateTime RecordedItem::utc() const
     return state ? state->utc : answer ? answer->answer.utc : past ? past->utc : observation->observation.outcome.utc;
 }
 
-RecordingFile::RecordingFile(QString path, Options options) : m_path(std::move(path)), m_options(options) {}
+RecordingFile::RecordingFile(QString path, Options options)
+    : m_path(std::move(path)),
+      m_options(options),
+      m_people(options.hidesPeople ? std::make_unique<RecordedPeople>() : nullptr)
+{}
 
 RecordingFile::~RecordingFile() = default;
 
@@ -384,9 +389,11 @@ bool RecordingFile::writeAnswer(const RecordedAnswer &given)
         body = m_redaction.body(body);
     const auto shared = certificateOf(recorded.answer.result);
     const QString place = recorded.target + u'\n' + recorded.probe;
-    const std::optional<QVariant> bodyId = keep(body, place);
+    const QByteArray bytes = toBytes(recorded, m_epoch);
+    const QByteArray rest = m_people ? m_people->entry(bytes) : bytes;
+    const std::optional<QVariant> bodyId = keep(m_people ? m_people->body(recorded.probe, body) : body, place);
     const std::optional<QVariant> certificateId = keep(shared ? toBytes(*shared) : QByteArray(), {});
-    const std::optional<Packed> head = packEntry(toBytes(recorded, m_epoch), place + u"\nhead"_s);
+    const std::optional<Packed> head = packEntry(rest, place + u"\nhead"_s);
     if (!bodyId || !certificateId || !head)
         return false;
     return runPrepared(
@@ -404,8 +411,9 @@ bool RecordingFile::writeObservation(const RecordedObservation &given)
     RecordedObservation recorded = given;
     hideSecrets(recorded, m_redaction);
     const Outcome &outcome = recorded.observation.outcome;
+    const QByteArray bytes = toBytes(recorded, m_epoch);
     const std::optional<Packed> content =
-        packEntry(toBytes(recorded, m_epoch), recorded.target + u'\n' + recorded.probe + u"\nseen"_s);
+        packEntry(m_people ? m_people->entry(bytes) : bytes, recorded.target + u'\n' + recorded.probe + u"\nseen"_s);
     if (!content)
         return false;
     QSqlQuery query(m_database->connection());
@@ -437,8 +445,10 @@ bool RecordingFile::writeState(const ClusterState &state, int flags)
     if (m_session == 0 || m_file != state.file) {
         if (m_epoch == TimePoint())
             m_epoch = state.at;
+        const QByteArray file = plainFile(*state.file);
         if (!run(query, u"INSERT INTO session(utc, retries, file) VALUES (?, ?, ?)"_s,
-                 {state.startedAt.toMSecsSinceEpoch(), m_options.retries, qCompress(plainFile(*state.file))}))
+                 {state.startedAt.toMSecsSinceEpoch(), m_options.retries,
+                  qCompress(m_people ? m_people->clusterFile(file) : file)}))
             return false;
         m_session = query.lastInsertId().toLongLong();
         m_file = state.file;
@@ -450,8 +460,10 @@ bool RecordingFile::writeState(const ClusterState &state, int flags)
     flags |= (state.isFirstSweep || state.at < m_completeAt ? WasFirstSweep : 0) | (state.isPaused ? WasPaused : 0);
     // With every snapshot, so that a replay can begin anywhere. Older programs do not look at this content.
     std::optional<Packed> work = Packed{};
-    if (!state.plannedWork.isEmpty())
-        work = packEntry(QJsonDocument(toJson(state.plannedWork)).toJson(QJsonDocument::Compact), u"\n\nwork"_s);
+    if (!state.plannedWork.isEmpty()) {
+        const QByteArray json = QJsonDocument(toJson(state.plannedWork)).toJson(QJsonDocument::Compact);
+        work = packEntry(m_people ? m_people->work(json) : json, u"\n\nwork"_s);
+    }
     if (!work ||
         !runPrepared(u"INSERT INTO entry(session, utc, kind, at, flags, content, base) VALUES (?, ?, 1, ?, ?, ?, ?)"_s,
                      {m_session, utc, nanoseconds(state.at), flags, work->content, work->base}))
@@ -464,9 +476,12 @@ bool RecordingFile::writeState(const ClusterState &state, int flags)
         return true;
     m_outline = std::move(outline);
     ++m_changesWritten;
+    QString verdict = m_redaction.text(verdictOf(stable));
+    QByteArray content = outlineToBytes(stable, m_redaction);
+    if (m_people)
+        content = m_people->change(content, verdict);
     return run(query, u"INSERT INTO change(session, utc, state, verdict, content) VALUES (?, ?, ?, ?, ?)"_s,
-               {m_session, utc, stateName(stable.state), m_redaction.text(verdictOf(stable)),
-                qCompress(outlineToBytes(stable, m_redaction))});
+               {m_session, utc, stateName(stable.state), verdict, qCompress(content)});
 }
 
 qint64 RecordingFile::nanoseconds(TimePoint at) const

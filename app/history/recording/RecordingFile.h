@@ -20,6 +20,7 @@ class QSqlQuery;
 namespace rollcall {
 
 struct ChangeRows;
+class RecordedPeople;
 
 /// The schema of recordings, shared with their readers.
 const Database::Schema &recordingSchema();
@@ -73,6 +74,7 @@ public:
         /// If the file grows beyond this size, the oldest answers are deleted early, except those of the last hour. If
         /// that is not enough, the oldest state changes follow, with the same limit.
         qint64 mostBytes = qint64(4) * 1024 * 1024 * 1024;
+        bool hidesPeople = false; ///< for a recording that is made to be passed on
     };
 
     RecordingFile(QString path, Options options);
@@ -136,7 +138,8 @@ private:
     QString m_path;
     Options m_options;
     Database::Mode m_mode = Database::Mode::Write;
-    Redaction m_redaction; ///< finds secrets by their form; known secrets have already been removed
+    Redaction m_redaction;                    ///< finds secrets by their form; known secrets have already been removed
+    std::unique_ptr<RecordedPeople> m_people; ///< null: they are not hidden
     std::unique_ptr<Database> m_database;
     std::map<QString, QSqlQuery> m_prepared; ///< by statement; only during a transaction
     QSqlError m_error;

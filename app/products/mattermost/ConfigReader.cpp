@@ -85,7 +85,10 @@ public:
     /// Returns false if there are too many values.
     bool add(const QString &path, const QJsonValue &value, int depth)
     {
-        const bool isLeaf = depth >= Deepest || path.size() > LongestPath;
+        // Findings name the paths, and below its settings a plugin may use users or keys as names.
+        constexpr int DepthOfPluginSettings = 4;
+        const bool isLeaf = depth >= Deepest || path.size() > LongestPath ||
+                            (depth >= DepthOfPluginSettings && path.startsWith("PluginSettings.Plugins."_L1));
         if (!isLeaf && value.isObject() && !value.toObject().isEmpty()) {
             const QJsonObject object = value.toObject();
             for (auto it = object.begin(); it != object.end(); ++it) {

@@ -38,7 +38,8 @@ ComparedSetting comparedLiteral(const QString &key, const QByteArray &json, cons
     const QJsonValue value = QJsonDocument::fromJson('[' + json + ']').array().at(0);
     if (value.isArray() || value.isObject())
         return {QJsonValue::Null, QByteArray()}; // empty; items have keys of their own
-    const bool isSecret = value.isDouble() && Redaction::namesSecret(key.section(u'.', -1));
+    const bool isSecret =
+        value.isDouble() && (Redaction::namesSecret(key.section(u'.', -1)) || !isPlainNumber(key, value.toDouble()));
     return {isSecret ? QJsonValue(QString::fromUtf8(redaction.mark(json))) : value, json};
 }
 

@@ -159,7 +159,7 @@ class Scenes(Stage):
                 self.assertIn('databases/db2/status.json', ' '.join(bundle.namelist()))
                 content = b''.join(map(bundle.read, bundle.namelist()))
             self.assertNotRegex(content, b'private-literal|replication-secret|Tr0ub4dor')
-            self.assertEqual(b'Ingrid' in content, not options)
+            self.assertNotIn(b'Ingrid', content)
         self.follow(blocked)
 
         self.db1.sql('INSERT INTO posts VALUES (1, 1)')

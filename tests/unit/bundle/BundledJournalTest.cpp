@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/BundledJournal.h"
 
-#include "redaction/Redaction.h"
+#include "bundle/Staging.h"
 #include "support/Places.h"
 
 #include <QFile>
+#include <QTemporaryDir>
 #include <gmock/gmock.h>
 
 namespace rollcall::test {
@@ -37,6 +38,26 @@ TEST(BundledJournal, HasNoTraceOfTheUsersOwnCommand)
                                    HasSubstr("own-work")));
     }
     EXPECT_EQ(bundledJournal(releasedJournal(u"tarball"_s), Redaction()), releasedJournal(u"tarball"_s));
+}
+
+TEST(BundledJournal, NamesNobodyAndRepeatsNothingThatACommandQuoted)
+{
+    const QByteArray journal =
+        R"({"event":"began","by":"quill@laptop","hash":"0123"})"
+        "\n"
+        R"({"event":"run","run":{"by":"quill@laptop","step":"restore","output":"tool: cannot parse \"sesame\"\n)"
+        R"(DETAIL:  Failing row contains (1, sesame).\n"}})"
+        "\n";
+    for (const RedactionMode mode : {RedactionMode::People, RedactionMode::Identities}) {
+        const QTemporaryDir folder;
+        const auto staging = Staging::make(folder.path(), std::make_shared<Redaction>(), mode).value();
+        BundleFile file;
+        file.path = u"guide/restore.journal"_s;
+        staging->add(file, bundledJournal(journal, staging->redaction(), staging->pseudonyms()));
+        EXPECT_THAT(staging->read(file.path).value().toStdString(),
+                    testing::AllOf(testing::Not(testing::ContainsRegex("quill|laptop|sesame|hash")),
+                                   HasSubstr(R"("by":"user-1")"), HasSubstr("cannot parse")));
+    }
 }
 
 } // namespace

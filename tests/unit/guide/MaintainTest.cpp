@@ -92,26 +92,25 @@ TEST_F(Maintain, RunsTheUsersCommandAsItWasTyped)
     }
 }
 
-TEST_F(Maintain, WarnsOfWhatMayBeASecretAndAcceptsWhatOnlyFetchesOne)
+TEST_F(Maintain, RefusesATypedSecretAndAcceptsWhatOnlyFetchesOne)
 {
-    const auto warns = [](const char *command) {
+    const auto refuses = [](const char *command) {
         ProcedureRequest request = patching();
         request.values[u"command"_s] = QString::fromLatin1(command);
-        const Preparation made = planned(request, "generic", {u"web"_s, u"web"_s});
-        EXPECT_TRUE(made.steps->ok()) << command;
-        return findReason(made.plan, PlanReason::Kind::SecretInCommand) != nullptr;
+        return !planned(request, "generic", {u"web"_s, u"web"_s}).steps->ok();
     };
     for (const char *command :
          {"echo 'Birch7730Owl' | sudo -S apt-get -y upgrade", "echo sesame | sudo -kS true", "sudo -S true <<<sesame",
           "mysqladmin -uroot -psesame flush-logs", "sudo pro attach c1madeup", "echo ann:sesame | sudo chpasswd",
-          "sudo subscription-manager register --org 1 --activationkey sesame", "./unlock Birch7730Owl"})
-        EXPECT_TRUE(warns(command)) << command;
+          "sudo subscription-manager register --org 1 --activationkey sesame"})
+        EXPECT_TRUE(refuses(command)) << command;
     for (const char *command :
          {R"x(PGPASSWORD="$(cat /etc/pw)" psql -c vacuum)x", R"(tool --password "$TOOL_PASSWORD")",
-          R"(echo "$PW" | sudo -S true)", "sudo dnf -y update --advisory RHSA-2026:1234 && mkdir -p /opt/Build2026x",
+          R"(echo "$PW" | sudo -S true)", "./deploy Release2026x", "sort --key 2 list",
+          "sudo dnf -y update --advisory RHSA-2026:1234 && mkdir -p /opt/Build2026x",
           "sudo DEBIAN_FRONTEND=noninteractive apt-get -y install openjdk-17-jre=17.0.9+9-1",
           "curl -O https://git.example/a/b/uploads/0123456789abcdef0123456789abcdef/a.deb"})
-        EXPECT_FALSE(warns(command)) << command;
+        EXPECT_FALSE(refuses(command)) << command;
 }
 
 TEST_F(Maintain, GoesByRoleAndAnnouncesNodesWithoutAPeer)

@@ -133,8 +133,9 @@ TEST_F(BundlePageTest, AppliesTheChoices)
     find<QCheckBox>("bundleLogs").click();
     find<QLineEdit>("bundleKey").setText(u" ops@example.com "_s);
     auto &hidden = find<QComboBox>("bundleHidden");
-    hidden.setCurrentIndex(1);
-    Q_EMIT hidden.activated(1);
+    EXPECT_EQ(hidden.currentData().toInt(), int(RedactionMode::People));
+    hidden.setCurrentIndex(2);
+    Q_EMIT hidden.activated(2);
     click("bundleCollect");
     EXPECT_FALSE(job().options.hasLogs);
     EXPECT_EQ(job().options.mode, RedactionMode::Identities);
