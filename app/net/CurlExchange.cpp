@@ -163,11 +163,20 @@ QString CurlExchange::setUp(std::shared_ptr<const HttpRequest> request)
     return m_isTls ? setTls(asked) : QString();
 }
 
-QString CurlExchange::hostBehindProxy() const
+void CurlExchange::checkRoute(const std::function<void()> &done)
 {
-    if (!m_exposesSecret || m_request->proxy.isEmpty())
-        return {};
-    return m_request->connectTo.isEmpty() ? m_request->url.host() : splitHostPort(m_request->connectTo).first;
+    if (state != State::Queued || !m_exposesSecret || m_request->proxy.isEmpty())
+        return done();
+    const QString host =
+        m_request->connectTo.isEmpty() ? m_request->url.host() : splitHostPort(m_request->connectTo).first;
+    hostCheck =
+        std::make_unique<PrivateHostCheck>(QStringList{host}, m_request->timeout, [this, done](const QString &refusal) {
+            if (!refusal.isEmpty()) {
+                refuse(refusal);
+                state = State::Done;
+            }
+            done();
+        });
 }
 
 QString CurlExchange::setTarget(const HttpRequest &request)

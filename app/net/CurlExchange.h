@@ -31,8 +31,6 @@ public:
     /// Identifies the address it connects to, for distributing hosts over multi handles: equal for all requests to that
     /// address.
     std::size_t place() const { return m_place; }
-    /// The host to which a proxy would pass a secret unencrypted; empty if there is none.
-    QString hostBehindProxy() const;
 
     /// Sets all options for `request`. Returns an error message for the user; empty if the request can be sent.
     QString setUp(std::shared_ptr<const HttpRequest> request);
@@ -40,6 +38,9 @@ public:
     void clear();
     /// Resets the result; call before each run.
     void begin();
+    /// Refuses the exchange if a proxy would pass its secret unencrypted to a public address. `done` runs at once if
+    /// there is nothing to check, and never after `hostCheck` was reset. Call after begin().
+    void checkRoute(const std::function<void()> &done);
     /// Takes the body of a successful answer from now on; call after begin().
     void setSink(BodySink sink) { m_sink = std::move(sink); }
     /// Fails the exchange with `problem`, the message from setUp().

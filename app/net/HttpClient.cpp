@@ -114,7 +114,6 @@ private:
     CurlExchange *take(std::shared_ptr<const HttpRequest> request);
     void recycle(CurlExchange *exchange);
     void evictOldest();
-    void admit(CurlExchange *exchange);
     void enqueue(CurlExchange *exchange);
     void leave(CurlExchange *exchange);
 
@@ -263,7 +262,7 @@ std::unique_ptr<HttpCall> CurlClient::start(std::shared_ptr<const HttpRequest> r
     auto call = std::make_unique<CurlCall>(*this, exchange, std::move(finished));
     call->stamp(m_clock);
     exchange->call = call.get();
-    admit(exchange);
+    exchange->checkRoute([this, exchange] { enqueue(exchange); });
     return call;
 }
 
@@ -295,22 +294,6 @@ CurlExchange *CurlClient::take(std::shared_ptr<const HttpRequest> request)
     exchange->slot = m_active.size();
     m_active.push_back(std::move(exchange));
     return m_active.back().get();
-}
-
-/// Enqueues a new exchange. One that shows a proxy a secret first waits for the check of its destination.
-void CurlClient::admit(CurlExchange *exchange)
-{
-    const QString host = exchange->hostBehindProxy();
-    if (host.isEmpty() || exchange->state != CurlExchange::State::Queued)
-        return enqueue(exchange);
-    exchange->hostCheck = std::make_unique<PrivateHostCheck>(QStringList{host}, exchange->request()->timeout,
-                                                             [this, exchange](const QString &refusal) {
-                                                                 if (!refusal.isEmpty()) {
-                                                                     exchange->refuse(refusal);
-                                                                     exchange->state = CurlExchange::State::Done;
-                                                                 }
-                                                                 enqueue(exchange);
-                                                             });
 }
 
 void CurlClient::enqueue(CurlExchange *exchange)
@@ -575,7 +558,7 @@ bool CurlClient::follow(CurlExchange *exchange)
     CurlExchange *following = take(std::move(request));
     following->call = call;
     call->setExchange(following);
-    admit(following);
+    following->checkRoute([this, following] { enqueue(following); });
     return true;
 }
 

@@ -169,17 +169,6 @@ HttpRequest Discovery::requestTo(const Entry &entry, const QString &path) const
     return request;
 }
 
-QString Discovery::proxySeeingSecrets() const
-{
-    for (const auto &entry : m_entries) {
-        if (!entry->isChosen || entry->node.url.scheme() != u"http")
-            continue;
-        if (const QString proxy = requestTo(*entry).proxy; !proxy.isEmpty() && !isTunnel(proxy))
-            return QUrl(proxy).toString(QUrl::RemoveUserInfo);
-    }
-    return {};
-}
-
 void Discovery::start(Entry &entry)
 {
     entry.call.reset();

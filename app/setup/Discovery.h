@@ -59,9 +59,6 @@ public:
     /// Whether destroying this object now could leave a session open.
     bool isLookingUp() const { return m_lookup && !m_lookup->isFinished(); }
 
-    /// The HTTP or SOCKS proxy that would see a secret for the chosen servers unencrypted; empty if there is none.
-    QString proxySeeingSecrets() const;
-
     QString product() const;
     /// Whether a chosen server says that of its licence.
     bool licenceShows(bool LicenceMark::*what) const;

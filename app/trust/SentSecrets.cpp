@@ -3,6 +3,7 @@
 #include "trust/SentSecrets.h"
 
 #include "cluster/FilePaths.h"
+#include "net/SystemProxy.h"
 #include "trust/TrustPlan.h"
 
 namespace rollcall {
@@ -18,6 +19,18 @@ std::map<SecretReference, QString> sentSecretsOf(ClusterFile file)
     };
     visitReferences(file, add, [](const QString &) {});
     return names;
+}
+
+QString proxySeeingSecrets(const ClusterFile &file)
+{
+    QList<QUrl> urls{file.publicUrl};
+    if (file.jumpHost.isEmpty())
+        std::ranges::transform(file.nodes, std::back_inserter(urls), &Node::url);
+    for (const QUrl &url : std::as_const(urls)) {
+        if (const QString proxy = url.scheme() == u"http" ? proxyFor(url, file.httpProxy) : QString(); !proxy.isEmpty())
+            return QUrl(proxy).toString(QUrl::RemoveUserInfo);
+    }
+    return {};
 }
 
 } // namespace rollcall

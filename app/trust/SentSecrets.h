@@ -10,5 +10,7 @@ namespace rollcall {
 
 /// The secrets that the file sends somewhere, each with its name in its store, as SecretReader takes them.
 std::map<SecretReference, QString> sentSecretsOf(ClusterFile file);
+/// The proxy that would see the secrets for the nodes or the public address unencrypted; empty if there is none.
+QString proxySeeingSecrets(const ClusterFile &file);
 
 } // namespace rollcall

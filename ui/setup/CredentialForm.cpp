@@ -4,6 +4,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "secrets/TypedSecret.h"
+#include "trust/SentSecrets.h"
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/parts/Fold.h"
 #include "ui/setup/ConnectionReportView.h"
@@ -144,7 +145,7 @@ bool CredentialForm::isIncomplete() const
 
 QString CredentialForm::destinations(const Discovery &discovery)
 {
-    if (const QString proxy = discovery.proxySeeingSecrets(); !proxy.isEmpty())
+    if (const QString proxy = proxySeeingSecrets(discovery.file()); !proxy.isEmpty())
         return tr("The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted, "
                   "through the proxy %1.")
             .arg(proxy);

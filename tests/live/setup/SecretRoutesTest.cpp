@@ -7,6 +7,7 @@
 #include "net/WebSocket.h"
 #include "platform/SavedFile.h"
 #include "platform/SystemClock.h"
+#include "trust/SentSecrets.h"
 
 #include <gmock/gmock.h>
 
@@ -166,6 +167,18 @@ TEST_F(SecretRoutes, AProxySeesASecretOnlyIfTheAgreementNamesIt)
     EXPECT_TRUE(run(u"trust"_s, viaProxy)->out.contains(proxy.url().toUtf8().prepend("through the proxy ")));
     run(u"check"_s, viaProxy);
     EXPECT_TRUE(proxy.heard.contains("the-token"));
+}
+
+TEST(SetupProxy, IsNamedOnlyIfItWouldSeeTheSecret)
+{
+    ClusterFile file;
+    file.httpProxy = u"http://anna:word@10.0.0.9:3128"_s;
+    file.nodes.emplace_back().url = QUrl(u"https://10.0.0.2"_s);
+    EXPECT_EQ(proxySeeingSecrets(file), QString());
+    file.nodes.emplace_back().url = QUrl(u"http://10.0.0.3"_s);
+    EXPECT_EQ(proxySeeingSecrets(file), u"http://10.0.0.9:3128"_s);
+    file.jumpHost = u"bastion"_s;
+    EXPECT_EQ(proxySeeingSecrets(file), QString());
 }
 
 TEST_F(SecretRoutes, AnAgreementForHttpsHoldsWithAnyProxy)
