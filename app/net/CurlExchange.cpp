@@ -424,8 +424,11 @@ void CurlExchange::readTimings()
 void CurlExchange::endMail(CURLcode code)
 {
     m_result.body = m_mail->reply();
-    if (code == CURLE_OK)
+    if (code == CURLE_OK) {
+        if (!m_mail->refused().isEmpty())
+            m_result.detail = u"the mail server refused the recipient "_s + m_mail->refused().join(u", ");
         return;
+    }
     if (const QString failure = m_mail->failure(code); !failure.isEmpty())
         return fail(NetFailure::Closed, failure);
     if (!m_result.body.startsWith("354")) // that reply shows that the message was handed over
