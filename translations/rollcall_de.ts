@@ -20966,11 +20966,11 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
     <message>
         <source>there are no open problems beyond those that other checks report</source>
-        <translation type="unfinished"></translation>
+        <translation>außer den von anderen Prüfungen gemeldeten gibt es keine offenen Probleme</translation>
     </message>
     <message>
         <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>{zone} steht für mehrere Zeitzonen, daher werden die Zeiten in {files} nicht in UTC umgerechnet</translation>
     </message>
     <message>
         <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
@@ -20978,7 +20978,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
     <message>
         <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
-        <translation type="unfinished"></translation>
+        <translation>in der Clusterdatei steht bei {repeated} die Adresse eines anderen Knotens, daher wird dort nichts geprüft</translation>
     </message>
     <message>
         <source>a public address, which gets no secret without TLS</source>
@@ -21516,18 +21516,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>&amp;Verbergen:</translation>
     </message>
     <message>
-        <source>Secrets</source>
-        <translation>Secrets</translation>
-    </message>
-    <message>
-        <source>Secrets, names and addresses</source>
-        <translation>Secrets, Namen und Adressen</translation>
-    </message>
-    <message>
-        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
-        <translation>Namen und Adressen von Personen und Rechnern werden durch andere ersetzt, in allen Dateien durch dieselben.</translation>
-    </message>
-    <message>
         <source>At &amp;most:</source>
         <translation>Hö&amp;chstens:</translation>
     </message>
@@ -21562,6 +21550,22 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>%1 to %2</source>
         <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>Secrets only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets and people</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets, people and servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -26703,10 +26707,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Aufzeichnung exportieren – %1</translation>
     </message>
     <message>
-        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
-        <translation>Eine Datei mit allen Antworten aus diesem Zeitraum, die Rollcall auf jedem Rechner wiedergeben kann. Secrets wurden schon vor dem Aufzeichnen verborgen. Namen, Adressen und Messwerte sind enthalten.</translation>
-    </message>
-    <message>
         <source>Last 15 minutes</source>
         <translation>Letzte 15 Minuten</translation>
     </message>
@@ -26817,6 +26817,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>The file cannot be written: %1</source>
         <translation>Die Datei lässt sich nicht schreiben: %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28575,14 +28579,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollcall %1</translation>
     </message>
     <message>
-        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
-
-Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
-        <translation>Überwacht die Knoten selbst betriebener Cluster einzeln und sagt, was nicht stimmt.
-
-Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, keine Telemetrie, Verbindungen nur zu den geöffneten Clustern.</translation>
-    </message>
-    <message>
         <source>I&amp;ncidents</source>
         <translation>&amp;Vorfälle</translation>
     </message>
@@ -28689,6 +28685,14 @@ Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, ke
     <message>
         <source>&amp;Check Now</source>
         <translation>&amp;Jetzt prüfen</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but your clusters, your alert channels and, when you ask, the list of releases.</source>
+        <translation>Überwacht die Knoten selbst betriebener Cluster einzeln und sagt, was nicht stimmt.
+
+Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, keine Telemetrie, Verbindungen nur zu Ihren Clustern, Ihren Alarmkanälen und auf Wunsch zur Liste der Releases.</translation>
     </message>
 </context>
 </TS>

@@ -20966,11 +20966,11 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
     <message>
         <source>there are no open problems beyond those that other checks report</source>
-        <translation type="unfinished"></translation>
+        <translation>no hay más problemas abiertos que los que indican otras comprobaciones</translation>
     </message>
     <message>
         <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>{zone} designa varias zonas horarias, por lo que las horas de {files} no se convierten a UTC</translation>
     </message>
     <message>
         <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
@@ -20978,7 +20978,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
     <message>
         <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
-        <translation type="unfinished"></translation>
+        <translation>el archivo del clúster asigna a {repeated} la dirección de otro nodo, por lo que allí no se comprueba nada</translation>
     </message>
     <message>
         <source>a public address, which gets no secret without TLS</source>
@@ -20986,7 +20986,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
     <message>
         <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
-        <translation>el canary no puede publicar en {nodes}, porque los mensajes eliminados de una persona cuentan entre los 10 000 que muestra Entry</translation>
+        <translation>el canary no puede publicar en {nodes}, porque los mensajes eliminados de una persona cuentan entre los 10&#xa0;000 que muestra Entry</translation>
     </message>
 </context>
 <context>
@@ -21516,18 +21516,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>&amp;Ocultar:</translation>
     </message>
     <message>
-        <source>Secrets</source>
-        <translation>Secretos</translation>
-    </message>
-    <message>
-        <source>Secrets, names and addresses</source>
-        <translation>Secretos, nombres y direcciones</translation>
-    </message>
-    <message>
-        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
-        <translation>Los nombres y direcciones de personas y hosts se reemplazan por otros, los mismos en todos los archivos.</translation>
-    </message>
-    <message>
         <source>At &amp;most:</source>
         <translation>&amp;Máximo:</translation>
     </message>
@@ -21562,6 +21550,22 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>%1 to %2</source>
         <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>Secrets only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets and people</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets, people and servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -26703,10 +26707,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Exportar grabación – %1</translation>
     </message>
     <message>
-        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
-        <translation>Un archivo con las respuestas de este periodo. Con él, Rollcall puede mostrar el panel en cualquier máquina. Los secretos se ocultaron antes de grabar. Incluye nombres, direcciones y métricas.</translation>
-    </message>
-    <message>
         <source>Last 15 minutes</source>
         <translation>Últimos 15 minutos</translation>
     </message>
@@ -26817,6 +26817,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>The file cannot be written: %1</source>
         <translation>No se puede escribir el archivo: %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28647,14 +28651,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Rollcall %1</translation>
     </message>
     <message>
-        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
-
-Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
-        <translation>Supervisa uno por uno los nodos de clústeres autoalojados e indica qué falla.
-
-Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cuenta, sin telemetría y sin más conexiones que a los clústeres que usted abra.</translation>
-    </message>
-    <message>
         <source>No recent clusters</source>
         <translation>No hay clústeres recientes</translation>
     </message>
@@ -28689,6 +28685,14 @@ Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cu
     <message>
         <source>&amp;Check Now</source>
         <translation>&amp;Comprobar ahora</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but your clusters, your alert channels and, when you ask, the list of releases.</source>
+        <translation>Supervisa uno por uno los nodos de clústeres autoalojados e indica qué falla.
+
+Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cuenta, sin telemetría y sin más conexiones que a sus clústeres, a sus canales de alerta y, si lo pide, a la lista de versiones.</translation>
     </message>
 </context>
 </TS>

@@ -20966,11 +20966,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>there are no open problems beyond those that other checks report</source>
-        <translation type="unfinished"></translation>
+        <translation>il n’y a pas d’autre problème en cours que ceux signalés par les autres vérifications</translation>
     </message>
     <message>
         <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>{zone} désigne plusieurs fuseaux horaires, les heures de {files} ne sont donc pas converties en UTC</translation>
     </message>
     <message>
         <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
@@ -20978,7 +20978,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
-        <translation type="unfinished"></translation>
+        <translation>le fichier du cluster attribue à {repeated} l’adresse d’un autre nœud, rien n’y est donc vérifié</translation>
     </message>
     <message>
         <source>a public address, which gets no secret without TLS</source>
@@ -20986,7 +20986,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
-        <translation>le canari ne peut pas publier sur {nodes}, car les messages supprimés d’une personne comptent parmi les 10 000 qu’affiche Entry</translation>
+        <translation>le canari ne peut pas publier sur {nodes}, car les messages supprimés d’une personne comptent parmi les 10&#xa0;000 qu’affiche Entry</translation>
     </message>
 </context>
 <context>
@@ -21516,18 +21516,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>&amp;Masquer&#xa0;:</translation>
     </message>
     <message>
-        <source>Secrets</source>
-        <translation>Secrets</translation>
-    </message>
-    <message>
-        <source>Secrets, names and addresses</source>
-        <translation>Secrets, noms et adresses</translation>
-    </message>
-    <message>
-        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
-        <translation>Les noms et adresses des personnes et des hôtes sont remplacés par d’autres, les mêmes dans tous les fichiers.</translation>
-    </message>
-    <message>
         <source>At &amp;most:</source>
         <translation>Ma&amp;ximum&#xa0;:</translation>
     </message>
@@ -21562,6 +21550,22 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>%1 to %2</source>
         <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>Secrets only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets and people</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets, people and servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -26703,10 +26707,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Exporter l’enregistrement – %1</translation>
     </message>
     <message>
-        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
-        <translation>Un fichier contenant les réponses de cette période, à partir duquel Rollcall peut afficher le tableau de bord sur toute machine. Les secrets ont été masqués avant l’enregistrement. Les noms, adresses et mesures sont inclus.</translation>
-    </message>
-    <message>
         <source>Last 15 minutes</source>
         <translation>15 dernières minutes</translation>
     </message>
@@ -26817,6 +26817,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>The file cannot be written: %1</source>
         <translation>Impossible d’écrire le fichier&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28647,14 +28651,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rollcall %1</translation>
     </message>
     <message>
-        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
-
-Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
-        <translation>Surveille un à un les nœuds de clusters auto-hébergés et dit ce qui ne va pas.
-
-Logiciel libre&#xa0;: GNU General Public License, version 3 ou ultérieure. Ni compte, ni télémétrie, ni connexion ailleurs qu’aux clusters que vous ouvrez.</translation>
-    </message>
-    <message>
         <source>No recent clusters</source>
         <translation>Aucun cluster récent</translation>
     </message>
@@ -28689,6 +28685,14 @@ Logiciel libre&#xa0;: GNU General Public License, version 3 ou ultérieure. Ni c
     <message>
         <source>&amp;Check Now</source>
         <translation>&amp;Vérifier maintenant</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but your clusters, your alert channels and, when you ask, the list of releases.</source>
+        <translation>Surveille un à un les nœuds de clusters auto-hébergés et dit ce qui ne va pas.
+
+Logiciel libre&#xa0;: GNU General Public License, version 3 ou ultérieure. Ni compte, ni télémétrie, ni connexion ailleurs qu’à vos clusters, à vos canaux d’alerte et, à votre demande, à la liste des versions.</translation>
     </message>
 </context>
 </TS>

@@ -20731,11 +20731,11 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
     <message>
         <source>there are no open problems beyond those that other checks report</source>
-        <translation type="unfinished"></translation>
+        <translation>他のチェックが報告しているもの以外に未解決の問題はありません</translation>
     </message>
     <message>
         <source>{zone} stands for several time zones, so the times in {files} are not converted to UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>{zone} は複数のタイムゾーンを指すため、{files} の時刻は UTC に変換していません</translation>
     </message>
     <message>
         <source>A refused password is not sent again until it changes, because that could lock the account. To try it once more, choose Check Now, or run rollcall trust with the cluster file.</source>
@@ -20743,7 +20743,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
     <message>
         <source>the cluster file gives {repeated} the address of another node, so nothing is checked there</source>
-        <translation type="unfinished"></translation>
+        <translation>クラスターファイルで {repeated} に別のノードと同じアドレスが指定されているため、チェックしていません</translation>
     </message>
     <message>
         <source>a public address, which gets no secret without TLS</source>
@@ -21278,18 +21278,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>マスク対象(&amp;I):</translation>
     </message>
     <message>
-        <source>Secrets</source>
-        <translation>シークレット</translation>
-    </message>
-    <message>
-        <source>Secrets, names and addresses</source>
-        <translation>シークレット、名前、アドレス</translation>
-    </message>
-    <message>
-        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
-        <translation>人やホストの名前とアドレスを、全ファイルで共通の仮の値に置き換えます。</translation>
-    </message>
-    <message>
         <source>At &amp;most:</source>
         <translation>上限(&amp;M):</translation>
     </message>
@@ -21324,6 +21312,22 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>%1 to %2</source>
         <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>Secrets only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets and people</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets, people and servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -26452,10 +26456,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>記録のエクスポート – %1</translation>
     </message>
     <message>
-        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
-        <translation>この期間の応答を1つのファイルにまとめます。どのマシンのRollcallでもボードを再現できます。シークレットは記録前にマスク済みです。名前、アドレス、測定値は含まれます。</translation>
-    </message>
-    <message>
         <source>Last 15 minutes</source>
         <translation>過去15分間</translation>
     </message>
@@ -26566,6 +26566,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>The file cannot be written: %1</source>
         <translation>ファイルに書き込めません: %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28392,14 +28396,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Rollcall %1</translation>
     </message>
     <message>
-        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
-
-Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
-        <translation>セルフホスト型クラスターのノードを1台ずつ監視し、何が問題かを知らせます。
-
-フリーソフトウェア: GNU General Public Licenseバージョン3以降。アカウントは不要で、テレメトリもありません。開いたクラスター以外とは通信しません。</translation>
-    </message>
-    <message>
         <source>No recent clusters</source>
         <translation>最近使ったクラスターなし</translation>
     </message>
@@ -28434,6 +28430,14 @@ Free software: GNU General Public License, version 3 or later. No account, no te
     <message>
         <source>&amp;Check Now</source>
         <translation>今すぐチェック(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but your clusters, your alert channels and, when you ask, the list of releases.</source>
+        <translation>セルフホスト型クラスターのノードを1台ずつ監視し、何が問題かを知らせます。
+
+フリーソフトウェア: GNU General Public Licenseバージョン3以降。アカウントは不要で、テレメトリもありません。通信するのは、クラスター、アラートの通知先、および要求時のリリース一覧だけです。</translation>
     </message>
 </context>
 </TS>
