@@ -184,8 +184,9 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
         const bool isSettled =
             !problem || now >= (m_settledAt[incident.key] =
                                     settledAt.try_emplace(incident.key, now + Settling - age).first->second);
+        const bool waitsForPerson = std::ranges::any_of(incident.rows(), isOfGuide, &Incident::code);
         if (incident.id == 0 || !isSettled || !Notifier::isWorthTelling(incident, state->utc) ||
-            std::max(problem ? problem->severity : incident.severity, Severity::Warning) < m_least)
+            (!waitsForPerson && std::max(problem ? problem->severity : incident.severity, Severity::Warning) < m_least))
             continue;
         const auto told = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
         if ((told == m_told.end() || told->isLeft) &&

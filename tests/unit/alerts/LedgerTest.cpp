@@ -17,18 +17,22 @@ namespace {
 class AlertedSite
 {
 public:
-    explicit AlertedSite(int nodes) : file(Bench(nodes).file) { restart(); }
+    explicit AlertedSite(int nodes, Severity least = Severity::Warning) : file(Bench(nodes).file), m_least(least)
+    {
+        restart();
+    }
 
     ClusterFile file;
     std::set<int> down;
     int odd = 0;              ///< the node whose configuration differs
     bool isPortTaken = false; ///< on those that are down
     bool isTokenRevoked = false;
+    PlannedWork work;
     QList<QJsonObject> got;
 
     void restart()
     {
-        m_ledger = AlertLedger(Severity::Warning, m_ledger.stored());
+        m_ledger = AlertLedger(m_least, m_ledger.stored());
         m_incidents = {};
         m_bench = std::make_unique<Bench>(0);
         m_bench->file = file;
@@ -40,6 +44,7 @@ public:
         for (; length > 0s; length -= 15s) {
             m_bench->elapsed = std::chrono::duration_cast<Milliseconds>(m_clock.now() - FakeClock().now());
             m_bench->clockSet = m_clock.suspended();
+            m_bench->evaluator().expect(work);
             for (int node = 1; node <= std::ssize(file.nodes); ++node)
                 ask(node);
             m_bench->told();
@@ -86,6 +91,7 @@ private:
         m_bench->list(node, members);
     }
 
+    Severity m_least;
     FakeClock m_clock;
     IncidentTracker m_incidents;
     std::unique_ptr<Bench> m_bench;
@@ -110,6 +116,20 @@ TEST(Ledger, AClosingMessageSaysWhatShowedThatItIsOver)
                 testing::AllOf(testing::StartsWith("A new look at the settings (app3) found the fault gone."),
                                testing::Not(testing::HasSubstr("Now:"))));
     EXPECT_EQ(site.events(), "opened resolved opened resolved") << site.transcript();
+}
+
+TEST(Ledger, WhatWaitsForAPersonReachesAChannelForCriticalProblems)
+{
+    const QJsonObject hold{{u"worse"_s, u"plugins"_s}, {u"plugin"_s, u"calls"_s}, {u"on"_s, QJsonArray{u"app1"_s}}};
+    for (const PlannedWork &work : {PlannedWork{.hold = hold}, PlannedWork{.stop = {{u"why"_s, u"question"_s}}}}) {
+        AlertedSite site(3, Severity::Critical);
+        site.run(30s);
+        site.work = work;
+        site.run(1min);
+        site.work = {};
+        site.run(5min);
+        EXPECT_EQ(site.events(), "opened resolved") << site.transcript();
+    }
 }
 
 TEST(Ledger, NodesThatFailInTurnAreOneOutageUntilTheLastIsBack)
