@@ -4,8 +4,12 @@
 
 #include "base/ChildEnvironment.h"
 #include "host/HostCommand.h"
+#include "platform/BackgroundTask.h"
 
+#include <QCryptographicHash>
+#include <QDir>
 #include <QFile>
+#include <QStandardPaths>
 #include <QTimer>
 
 // Q_INIT_RESOURCE does not work inside a namespace.
@@ -37,6 +41,14 @@ SshProcess::Options runOptions(const RemoteCommand &command)
     }
     options.mostOutput = 4 * ChunkBytes;
     return options;
+}
+
+/// Has an empty file for each run whose output is still on that host, although nobody will fetch it.
+QString leftRunsOf(const RemoteCommand &command)
+{
+    const QByteArray route = QString(command.login + u' ' + command.jumpHost).toUtf8();
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/rollcall/left-runs/"_s +
+           QString::fromLatin1(QCryptographicHash::hash(route, QCryptographicHash::Sha256).toHex().left(32));
 }
 } // namespace
 
@@ -77,6 +89,11 @@ void RemoteRun::release()
 {
     if (std::exchange(m_phase, Phase::Finished) != Phase::Finished || !m_ssh.isRunning()) {
         m_ssh.stop();
+        if (!m_unsent) {
+            runWithTimeout([folder = leftRunsOf(m_command), id = m_id] {
+                std::ignore = QDir().mkpath(folder) && QFile(folder + u'/' + id).open(QFile::WriteOnly);
+            });
+        }
         return deleteLater();
     }
     connect(&m_ssh, &SshProcess::ended, this, &QObject::deleteLater);
@@ -86,7 +103,11 @@ void RemoteRun::release()
 void RemoteRun::greet()
 {
     m_phase = Phase::LoggingIn;
-    m_ssh.write(hostPreamble().toUtf8() + '\n' + hostScript() + "greet\n");
+    m_left = runWithTimeout<QStringList>([folder = leftRunsOf(m_command)] {
+                 return QDir(folder).entryList(QDir::Files);
+             }).value_or(QStringList());
+    m_ssh.write(hostPreamble().toUtf8() + '\n' + hostScript() + shellLine(QStringList{u"greet"_s} + m_left).toUtf8() +
+                '\n');
 }
 
 void RemoteRun::read()
@@ -107,6 +128,8 @@ void RemoteRun::read()
 /// Sends the command only after the login, so that a failure before that proves that nothing ran.
 void RemoteRun::attach()
 {
+    for (const QString &id : std::exchange(m_left, {}))
+        runWithTimeout([path = QString(leftRunsOf(m_command) + u'/' + id)] { QFile::remove(path); });
     QStringList words{u"attach"_s, m_id};
     if (const auto limit = std::exchange(m_unsent, std::nullopt))
         words << QString::number(*limit / 1s) << m_command.shell;

@@ -28,7 +28,8 @@ public:
     bool isCancelling() const { return m_isCancelling; }
     /// Why there is no connection, in English; empty: nothing is wrong.
     const QString &trouble() const { return m_trouble; }
-    /// Call once the result is stored: deletes the output on the host, and then this object.
+    /// Call once the result is stored: deletes the output on the host, at the latest when the next run logs in
+    /// there, and then this object.
     void release();
 
 Q_SIGNALS:
@@ -56,6 +57,7 @@ private:
     Phase m_phase = Phase::LoggingIn;
     SshProcess m_ssh;
     std::unique_ptr<Timer> m_timer; ///< for the next poll
+    QStringList m_left;             ///< earlier runs whose output this login deletes
     QString m_trouble;
     qint64 m_offset = 0;
     bool m_isCancelling = false;

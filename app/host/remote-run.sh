@@ -30,8 +30,9 @@ echo "${result:-$?}" 1<>status.new && sync status.new output
 mv status.new status
 '
 
-# Fails before any command is sent if this host cannot keep a run.
+# greet [ID...]: deletes the output of those runs. Fails before any command is sent if this host cannot keep a run.
 greet() {
+  for id; do rm -f "$HOME/.rollcall-runs/$id/output"; done
   for tool in flock setsid base64; do
     command -v $tool >/dev/null || { echo "$tool is not installed" >&2; exit 1; }
   done

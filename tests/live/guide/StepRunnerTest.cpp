@@ -323,6 +323,21 @@ TEST_F(StepRunnerTest, LongOutputKeepsItsEndsAndNoSecret)
     }));
 }
 
+TEST_F(StepRunnerTest, TheOutputOfAnAbandonedCommandIsDeletedAtTheNextLogin)
+{
+    plan({untilGo});
+    consent();
+    awaitOutput();
+    runner->abandon();
+    const QString output = sshd.path(u".rollcall-runs/%1/output"_s.arg(result().id));
+    sshd.write(u"go"_s, "");
+    ASSERT_TRUE(QFile::exists(output));
+    restart();
+    consent();
+    result();
+    EXPECT_FALSE(QFile::exists(output));
+}
+
 TEST_F(StepRunnerTest, OutputIsProofOnlyIfThatOfEachHostIs)
 {
     sshd.write(u"version"_s, "Build Number: 10.11.2\n");
