@@ -54,10 +54,11 @@ public:
     {
         if (!canEstimate())
             return std::nullopt;
-        const qint64 steps = std::ssize(m_steps->steps) + m_steps->request.values.value(u"replicas"_s).toInt();
-        const Milliseconds time =
-            isTimed() ? knownTime(soak) : knownTime(soak) - m_pace.measured + std::chrono::minutes(steps);
-        const auto all = static_cast<int>(std::chrono::ceil<std::chrono::minutes>(time).count());
+        if (!isTimed()) {
+            const auto least = static_cast<int>(std::chrono::floor<std::chrono::minutes>(knownTime(soak)).count());
+            return least > 0 ? std::optional(least) : std::nullopt;
+        }
+        const auto all = static_cast<int>(std::chrono::ceil<std::chrono::minutes>(knownTime(soak)).count());
         return all <= 10 ? std::max(1, all) : (all + 4) / 5 * 5;
     }
 
@@ -95,7 +96,7 @@ public:
                                      seconds);
             return {{text, {basis.join(u' ')}, Tone::Good}, about(seconds), isStaged ? text : u""_s};
         }
-        const auto least = double(std::chrono::floor<std::chrono::minutes>(knownTime(soak)).count() * 60);
+        const double least = 60.0 * minutes(soak).value_or(0);
         if (least == 0)
             return {
                 {notKnown, {basis.join(u' ')}, Tone::Unknown}, say(QT_TRANSLATE_NOOP("Wording", "Not known")), u""_s};

@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// Sets the outline's three answers and its minutes: measured if the plan has a trial, otherwise guessed.
+/// Sets the outline's three answers and its minutes, which are the figure in the answer on time.
 void addAnswers(PlanOutline &outline, const Preparation &prepared, Milliseconds soak, const Wording &wording);
 
 } // namespace rollcall

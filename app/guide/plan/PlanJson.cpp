@@ -59,7 +59,7 @@ QJsonArray toJson(const std::vector<PlanNote> &notes)
             {u"kind"_s, note.kind},
             {u"title"_s, note.title},
             {u"duration"_s, textOrNull(note.duration)},
-            {u"summary"_s, note.title == note.summary ? note.summary : QString(note.title + u' ' + note.summary)},
+            {u"details"_s, textOrNull(note.title == note.summary ? QString() : note.summary)},
             {u"concerns"_s, textOrNull(note.condition.text)},
             {u"asked"_s, row.isAsked},
             {u"irreversible"_s, note.isIrreversible},
@@ -90,8 +90,8 @@ QJsonObject toJson(const Plan &plan)
     QJsonArray path;
     for (const PlanStage &stage : plan.path)
         path.append(stage.toString());
-    const bool isRolling = plan.way == PlanInput::Way::Rolling;
-    const bool isOneByOne = plan.strategy == PlanInput::Strategy::OneAtATime;
+    const bool isAllButOne = plan.way == PlanInput::Way::Rolling && plan.strategy == PlanInput::Strategy::AllButOne;
+    const QJsonValue strategy = isAllButOne ? u"all-but-one"_s : hasDowntime(plan) ? QJsonValue() : u"one-at-a-time"_s;
     return {
         {u"from"_s, plan.from ? QJsonValue(plan.from->toString()) : QJsonValue()},
         {u"to"_s, plan.to.toString()},
@@ -99,8 +99,8 @@ QJsonObject toJson(const Plan &plan)
         {u"reasons"_s, toJson(plan.reasons)},
         {u"path"_s, path},
         {u"downtime"_s, hasDowntime(plan)},
-        {u"way"_s, isRolling ? u"rolling"_s : u"interruption"_s},
-        {u"strategy"_s, !isRolling ? QJsonValue() : QJsonValue(isOneByOne ? u"one-at-a-time"_s : u"all-but-one"_s)},
+        {u"way"_s, hasDowntime(plan) ? u"interruption"_s : u"rolling"_s},
+        {u"strategy"_s, strategy},
         {u"remarks"_s, toJson(plan.remarks)},
         {u"notes"_s, toJson(plan.notes)},
         {u"changelog"_s, toJson(plan.changelog)},

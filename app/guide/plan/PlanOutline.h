@@ -43,7 +43,7 @@ struct PlanOutline
     /// Are users cut off, how long will it take, can it be undone? Empty if there is no way to what was asked for.
     std::vector<Answer> answers;
     std::optional<int> minutes;
-    bool isTimed = false; ///< otherwise `minutes` is a guess, which only scripts get
+    bool isTimed = false; ///< otherwise `minutes` is only the least that it takes
     std::vector<Blocker> blockers;
     std::vector<Line>
         circumstances; ///< a critical problem, a half-done upgrade, a rollback; each id is a reason's code

@@ -434,7 +434,8 @@ QString PlanWording::way(const Plan &plan) const
         return phrases.text({QT_TRANSLATE_NOOP("Wording", "With downtime: every node stops")});
     switch (plan.strategy) {
     case PlanInput::Strategy::OneAtATime:
-        return phrases.text({QT_TRANSLATE_NOOP("Wording", "Rolling, one node at a time")});
+        return phrases.text({hasDowntime(plan) ? QT_TRANSLATE_NOOP("Wording", "With downtime")
+                                               : QT_TRANSLATE_NOOP("Wording", "Rolling, one node at a time")});
     case PlanInput::Strategy::AllButOne:
         return phrases.text({QT_TRANSLATE_NOOP("Wording", "Rolling, all but one node together")});
     }

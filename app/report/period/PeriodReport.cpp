@@ -138,7 +138,6 @@ QJsonObject periodJson(const PeriodInput &period)
     json[u"from"] = QDateTime::fromMSecsSinceEpoch(period.from).toUTC().toString(Qt::ISODateWithMs);
     json[u"to"] = QDateTime::fromMSecsSinceEpoch(period.to).toUTC().toString(Qt::ISODateWithMs);
     json[u"unwatchedSeconds"] = double(availability.unwatched()) / 1000;
-    json[u"unclearSeconds"] = double(availability.total().unclear) / 1000;
     json[u"basis"] = availability.isOfUsers() ? u"users"_s : u"reachability"_s;
     json[u"activities"] = activities;
     json[u"incidents"] = incidents;

@@ -71,6 +71,9 @@ protected:
         QStringList result = (Shape(printed(name)).*compare)(now);
         // That depends on the day of the run.
         result.removeIf([](const QString &each) { return each == "plan.data_old"_L1; });
+        // The changelog has an upgrade step for each of these.
+        static const QRegularExpression Withdrawn(uR"(^\.((notes|changelog)\[\]\.summary|unclearSeconds|minutes:))"_s);
+        result.removeIf([](const QString &each) { return each.contains(Withdrawn); });
         return result;
     }
 

@@ -313,7 +313,7 @@ TEST_P(StoredByWatch, AKeptHistoryGivesTheSameSummaryAndExcerpt)
     const QString file = files.copy(u"production.json"_s);
     const QJsonDocument summary = summaryOf(file);
     EXPECT_EQ((std::array{summary[u"watchedSeconds"].toDouble(), summary[u"outageSeconds"].toDouble(),
-                          summary[u"unclearSeconds"].toDouble()}),
+                          summary[u"unknownSeconds"].toDouble()}),
               release.seconds);
 
     const QByteArray line = files.read(u"excerpt.json"_s);

@@ -45,7 +45,17 @@ TEST_F(PlanOutlines, OpenWithThreeAnswers)
     EXPECT_THAT(page(prepared(u"restart"_s)), HasSubstr("nothing to undo"));
     EXPECT_THAT(page(prepared(u"remove-node"_s)), HasSubstr("rolled back step by step"));
     const Preparation made = prepared();
-    EXPECT_EQ(toJson(made, outlineOf(made, {.soak = std::chrono::minutes(30)}))[u"minutes"].toInt(), 115);
+    EXPECT_EQ(toJson(made, outlineOf(made, {}))[u"minutes"].toInt(), 6) << "as it says";
+    EXPECT_EQ(toJson(made, outlineOf(made, {.soak = std::chrono::minutes(30)}))[u"minutes"].toInt(), 90);
+}
+
+TEST_F(PlanOutlines, NothingThatCutsUsersOffIsCalledRolling)
+{
+    Plan plan;
+    EXPECT_EQ(toJson(plan)[u"way"].toString(), u"rolling"_s);
+    plan.remarks.push_back({PlanReason::Kind::Downtime});
+    EXPECT_EQ(toJson(plan)[u"way"].toString(), u"interruption"_s);
+    EXPECT_TRUE(toJson(plan)[u"strategy"].isNull());
 }
 
 TEST_F(PlanOutlines, PromiseNothingWithoutSteps)
