@@ -368,6 +368,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     if (choices.kind().isMaintenance()) {
         made.stage.to = choices.to;
         rememberHosts(made.stage, state);
+        // So that no reboot by an earlier procedure counts.
+        made.stage.values.insert(u"bootMark"_s, QString::number(state.utc.toSecsSinceEpoch()));
         if (mayHoldSecret(choices.values.value(u"command"_s)))
             addReason(made.plan, {PlanReason::Kind::SecretInCommand, PlanReason::Weight::Warning});
         judgeOwnUpgrade(made.plan, made.stage, state, rules.upgrades ? &rules.upgrades.value().data : nullptr, wording);

@@ -205,6 +205,7 @@ void Site::follow(ProcedureRequest &stage) const
             set(host.node->name, u"user"_s, server->user);
             set(host.node->name, u"group"_s, install.group.isEmpty() ? server->group : QString());
         }
+        set(host.node->name, u"configFile"_s, seen.configFile);
         if (!install.composeFiles.isEmpty())
             set(host.node->name, u"configFolder"_s, seen.configFolder);
         if (file.database.name.isEmpty())

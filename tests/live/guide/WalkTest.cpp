@@ -177,7 +177,8 @@ INSTANTIATE_TEST_SUITE_P(
         inDatabase(u"restart-in-database"_s, 2), inDatabase(u"interruption-in-database"_s, 1),
         inDatabase(u"interruption-in-database"_s, 2),
         WalkedSite{u"maintain"_s, {}, 2, Kind::Tarball, WalkedSite::Reboots}, WalkedSite{u"capture"_s, {}, 2},
-        unusual(u"upgrade-with-downtime"_s), unusual(u"upgrade-with-downtime"_s, Kind::Docker)));
+        unusual(u"upgrade-with-downtime"_s), unusual(u"upgrade-with-downtime"_s, Kind::Docker),
+        unusual(u"config-change"_s)));
 
 INSTANTIATE_TEST_SUITE_P(Data, Walk,
                          testing::Values(WalkedSite{u"backup"_s, {}}, WalkedSite{u"backup"_s, {}, 1, Kind::Docker},

@@ -142,6 +142,8 @@ public:
             return;
         if (!m_database->letsRollcallRead() || m_database->serversAtBoot() != 1)
             m_fault(u"the database has other rights, or not one server starts at boot"_s);
+        if (!m_database->hasOwnSettings())
+            m_fault(u"the database has lost its own settings"_s);
         if (m_database->refusesLogins())
             m_fault(u"a lock or a hold is left: pg_hba.conf"_s);
         if (m_kind.isBackup() && isForward)

@@ -31,7 +31,8 @@ public:
         sql(u"SET ROLE mmuser; CREATE TABLE posts (id text PRIMARY KEY, createat bigint, deleteat bigint DEFAULT 0); "
             "CREATE TABLE fileinfo (id text PRIMARY KEY, path text, createat bigint, deleteat bigint DEFAULT 0); "
             "CREATE TABLE users (LIKE posts); CREATE TABLE db_migrations AS SELECT 141 AS version; "
-            "GRANT SELECT ON db_migrations TO rollcall"_s);
+            "GRANT SELECT ON db_migrations TO rollcall; ALTER DATABASE mattermost SET work_mem = $$7MB$$; "
+            "ALTER ROLE mmuser IN DATABASE mattermost SET search_path = public, other"_s);
     }
     ~WalkedDatabase() { stopAll(); }
     void stopAll() const
@@ -66,6 +67,12 @@ public:
     QStringList uploads() const { return sql(u"SELECT path FROM fileinfo"_s); }
     QStringList posts() const { return sql(u"SET ROLE mmuser; SELECT id FROM posts ORDER BY id"_s); }
     bool letsRollcallRead() const { return sql(u"SET ROLE rollcall; TABLE db_migrations"_s) == QStringList{u"141"_s}; }
+    bool hasOwnSettings() const
+    {
+        return sql(u"SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database AS own ON own.oid = setdatabase "
+                   "WHERE datname = current_database() ORDER BY 1"_s) ==
+               QStringList{u"search_path=public, other"_s, u"work_mem=7MB"_s};
+    }
     /// The folder of the server that the product reaches.
     QString folder() const { return sql(u"SHOW data_directory"_s).value(0); }
     /// Those that would start at boot.

@@ -228,6 +228,73 @@ TEST_F(CommandsTest, TheConfigurationReachesTheOtherServers)
     EXPECT_FALSE(QFile::exists(path(u"mattermost-config.json"_s))) << "it holds passwords";
 }
 
+TEST_F(CommandsTest, ARollbackUndoesOnlyTheNamedSettingsOfTheFileInUse)
+{
+    install();
+    const QByteArray old = R"({"TeamSettings": {"SiteName": "old", "MaxUsersPerTeam": 50}})";
+    write(u"etc/chat.json"_s, old);
+    m_request.procedure = u"config-change"_s;
+    m_request.keys = {u"teamsettings.sitename"_s, u"FeatureFlags"_s};
+    m_request.strategy = u"interruption"_s;
+    m_request.values.insert(u"configFile"_s, path(u"etc/chat.json"_s));
+    const ProcedurePlan change = plan();
+    run(change.step(u"backup-config"_s)->commands, u"app1"_s);
+    const auto undone = [&](const QByteArray &now) {
+        write(u"etc/chat.json"_s, now);
+        run(change.step(u"others.copy-config"_s)->back.commands, u"app1"_s);
+        return content(u"etc/chat.json"_s);
+    };
+    EXPECT_EQ(QJsonDocument::fromJson(
+                  undone(R"({"TeamSettings": {"SiteName": "new", "MaxUsersPerTeam": 99}, "FeatureFlags": {"A": 1}})"))
+                  .toJson(QJsonDocument::Compact),
+              R"({"TeamSettings":{"MaxUsersPerTeam":99,"SiteName":"old"}})");
+    EXPECT_EQ(undone(R"({"TeamSettings": {"SiteName": "new", "MaxUsersPerTeam": 50}})"), old);
+    EXPECT_EQ(undone(R"({"TeamSettings": {"SiteName": "mistyped)"), old);
+}
+
+TEST_F(CommandsTest, ARollbackUndoesOnlyTheNamedSettingsInTheDatabase)
+{
+    // SQLite stands in for PostgreSQL.
+    write(u"query.py"_s, R"(import sqlite3, sys
+base = sqlite3.connect(sys.argv[1], isolation_level=None)
+base.create_function('decode', 2, lambda text, _: bytes.fromhex(text))
+base.create_function('convert_from', 2, lambda data, _: data.decode())
+for statement in (sys.argv[-1] if sys.argv[-2] == '-c' else sys.stdin.read()).split(';'):
+    for row in base.execute(statement):
+        print(*row)
+)");
+    program(u"psql"_s, "exec python3 \"$ROOT/query.py\" \"$ROOT/base\" \"$@\"\n");
+    write(u"rows"_s, R"(CREATE TABLE Configurations (Id, Value, CreateAt, Active UNIQUE);
+INSERT INTO Configurations VALUES ('first', '{"SqlSettings": {"DataSource": "old", "Trace": false}}', 1, NULL),
+  ('second', '{"SqlSettings": {"DataSource": "new", "Trace": true}}', 2, true))");
+    run(u"psql -q <rows"_s);
+    write(u"config-before.id"_s, "first\n");
+    m_request.procedure = u"config-change"_s;
+    m_request.keys = {u"SqlSettings.DataSource"_s};
+    m_request.isConfigInDatabase = true;
+    const ProcedurePlan change = plan();
+    for (int i = 0; i < 2; ++i)
+        run(change.step(u"all.stop-all"_s)->back.commands, u"database"_s);
+    EXPECT_EQ(run(u"psql -c 'SELECT Value FROM Configurations WHERE Active' | tr -d ' \\n'"_s),
+              uR"({"SqlSettings":{"DataSource":"old","Trace":true}})"_s);
+    EXPECT_EQ(run(u"psql -c 'SELECT count(*) FROM Configurations'"_s), u"3\n"_s);
+}
+
+TEST_F(CommandsTest, OnlyTheRebootOfThisProcedureCounts)
+{
+    program(u"systemd-run"_s, "");
+    m_request.procedure = u"maintain"_s;
+    m_request.values.insert({{u"reboots"_s, u"yes"_s}, {u"bootMark"_s, u"1"_s}});
+    m_mayFail = true;
+    const auto check = [this] { return run(plan().step(u"app1.check-boot"_s)->commands, u"app1"_s).trimmed(); };
+    run(plan().step(u"app1.reboot"_s)->commands, u"app1"_s);
+    EXPECT_EQ(check(), u"No reboot seen"_s);
+    run(u"sed -i 's/^[^ ]*/earlier/' .rollcall-boot"_s);
+    EXPECT_EQ(check(), u"New boot"_s);
+    m_request.values.insert(u"bootMark"_s, u"2"_s);
+    EXPECT_EQ(check(), u"No reboot seen"_s);
+}
+
 TEST_F(CommandsTest, AnIntegratorIsDrainedOnItsTrafficPorts)
 {
     m_file.product = u"wso2-mi"_s;

@@ -24,7 +24,9 @@ TEST(ScriptFiles, EachCanBeReadByAPerson)
             continue;
         SCOPED_TRACE(name.toStdString());
         for (const QString &place : {u"host"_s, u"compose"_s}) {
-            const QStringList lines = scriptCommand(name, [&place](const QString &) { return place; }).split(u'\n');
+            const QString driver = place == u"host" ? u"mysql"_s : u"postgres"_s;
+            const auto valueOf = [&](const QString &value) { return value == u"driver" ? driver : place; };
+            const QStringList lines = scriptCommand(name, valueOf).split(u'\n');
             EXPECT_TRUE(lines.value(2).startsWith(u"# "));
             EXPECT_TRUE(lines.contains(u"set -eu"));
             for (const QString &line : lines)

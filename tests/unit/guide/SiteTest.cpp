@@ -174,6 +174,17 @@ TEST(Site, AFactBeatsADefault)
                 AllOf(HasSubstr("apt-get install"), Not(HasSubstr("wget"))));
 }
 
+TEST(Site, AChangeOfSettingsEditsTheFileInUse)
+{
+    Planned site(u"10.11.2"_s, u"10.11.3"_s,
+                 u"Site.program=present\nSite.folder=/opt/mattermost\nSite.configFile=/etc/chat.json\n"_s);
+    site.request.choices = {.procedure = u"config-change"_s, .keys = {u"TeamSettings.SiteName"_s}};
+    site.plan();
+    ASSERT_TRUE(site.made.steps->ok());
+    EXPECT_THAT(site.commands(), testing::HasSubstr("sudoedit /etc/chat.json"));
+    EXPECT_THAT(site.commands(), testing::Not(testing::HasSubstr("config/config.json")));
+}
+
 TEST(Site, WhatIsUnknownIsSaidOnceAndCheckedByAStep)
 {
     const Planned site(u"10.11.2"_s, u"11.7.9"_s);

@@ -60,7 +60,7 @@ public:
             if (node.isRunning)
                 harm.append(command.host + u" runs while its files are replaced"_s);
             node.installed = u"10.11.2"_s;
-        } else if (has("-config-before/config.json") || has("-config-10.11.2/config.json")) {
+        } else if (has("$before/config.json")) {
             node.fileHash = u"h0"_s;
         } else if (has("config reload")) {
             node.configHash = node.fileHash;

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
-# Refuses a backup from a newer Mattermost, and gives other roles the rights that they have now.
-# It can be run again.
+# Refuses a backup from a newer Mattermost, and carries over the current database's rights and
+# settings. It can be run again.
 database='{dbName}'
 restored='{restoredDb}'
 set -eu
@@ -24,6 +24,14 @@ SELECT format('REVOKE ALL ON DATABASE %I FROM PUBLIC;', :'restored')
 SELECT format('GRANT %s ON DATABASE %I TO %s;', privilege_type, :'restored',
     CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
   FROM pg_database, aclexplode(datacl) WHERE datname = current_database();
+SELECT format('ALTER ROLE %s IN DATABASE %I SET %s = %s;',
+    CASE setrole WHEN 0 THEN 'ALL' ELSE setrole::regrole::text END, :'restored', name,
+    CASE WHEN name ~ '(search_path|_tablespaces|_libraries)$' -- these lists are quoted already
+      THEN replace(value, '""', $$''$$) ELSE quote_literal(value) END)
+  FROM pg_database AS own JOIN pg_db_role_setting ON setdatabase = own.oid,
+    unnest(setconfig) AS setting, split_part(setting, '=', 1) AS name,
+    substr(setting, length(name) + 2) AS value
+  WHERE datname = current_database() AND name <> 'default_transaction_read_only';
 END
 )
 printf '%s\n' "$grants" | sql -d "$restored"

@@ -1,0 +1,33 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+names='{undoneSettings}'
+# undone OLD NOW: prints NOW with the named settings of OLD. Without names, or if NOW
+# is damaged, it prints OLD.
+undone() {
+  [ -n "$names" ] || { cat "$1"; return; }
+  python3 -I - "$1" "$2" "$names" <<'END'
+import json, sys
+def settings(path):
+    sections = json.load(open(path, 'rb'))
+    return {(s, k): v for s, d in sections.items() for k, v in (d or {}).items()}
+def copy(path):
+    sys.stdout.buffer.write(open(path, 'rb').read())
+    sys.exit()
+try:
+    now = settings(sys.argv[2])
+except (OSError, ValueError, AttributeError):
+    copy(sys.argv[1])
+old, names = settings(sys.argv[1]), set(sys.argv[3].lower().split())
+changed = [p for p in {**old, **now} if old.get(p) != now.get(p)]
+named = [p for p in changed if names & {p[0].lower(), '.'.join(p).lower()}]
+if named == changed:
+    copy(sys.argv[1])
+print('Other changes stay:', *('.'.join(p) for p in changed if p not in named), file=sys.stderr)
+if not named:
+    copy(sys.argv[2])
+new = {p: (old if p in named else now)[p] for p in {**now, **old}
+       if p in (old if p in named else now)}
+print(json.dumps({s: {k: v for (t, k), v in new.items() if t == s} for s, _ in new}, indent=4))
+END
+}
