@@ -211,8 +211,8 @@ void GuideCommand::begin()
 
 void GuideCommand::interrupt()
 {
-    if (m_lingering)
-        return end(m_status);
+    if (m_lingering) // the end of an alert can be left to a watch, but not its beginning
+        return m_follow->hasStopped() ? void() : end(m_status);
     if (m_follow) {
         m_follow->interrupt();
         return;
@@ -238,13 +238,12 @@ void GuideCommand::endAfterAlerts(int status)
     if (const auto offer = rollout ? dumpOfferOf(rollout->state()) : std::nullopt; offer && !m_invocation.isQuiet)
         complainInLines(m_terminal.errors, u"%1\n  rollcall guide %2 restore %3 --run"_s.arg(
                                                offer->text.english(), clusterWords(), shellWord(offer->path)));
-    const bool isLeftStopped =
-        status != ExitUnknown && m_follow->hasStopped() && !m_watch->watch().file().extras->notify.empty();
+    const bool isLeftStopped = m_follow->hasStopped() && !m_watch->watch().file().extras->notify.empty();
     if (!isLeftStopped &&
         (!m_alerts || !m_alerts->owesMessages() || !rollout || rollout->state().phase != RolloutPhase::Completed))
         return end(status);
     complain(m_terminal.errors, isLeftStopped
-                                    ? u"waiting up to a minute to send the alert; Ctrl+C skips that"_s
+                                    ? u"waiting up to a minute to send the alert"_s
                                     : u"waiting up to 3 minutes to send the end of the alerts; Ctrl+C skips that"_s);
     m_status = status;
     m_lingering = m_clock.makeTimer([this, isLeftStopped, deadline = m_clock.now() + (isLeftStopped ? 1min : 3min)] {

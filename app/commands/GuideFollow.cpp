@@ -42,6 +42,7 @@ GuideFollow::GuideFollow(Watch &watch, Clock &clock, Terminal terminal, Options 
       m_clock(clock),
       m_terminal(terminal),
       m_options(std::move(options)),
+      m_givenJournal(m_options.session.journal),
       m_plans(clock, m_options.agreements)
 {}
 
@@ -82,6 +83,12 @@ void GuideFollow::end(int status)
     if (m_input)
         m_input->setEnabled(false);
     reportLocks();
+    if (status == ExitUnknown && m_session && !m_rollout->state().isOver()) {
+        m_session->runner().dropQueued();
+        m_isLeft = goAhead() || awaitsWordOnUsers();
+        if (m_isLeft)
+            m_session->endRun(true);
+    }
     if (status != ExitUnknown && !m_plans.isAwaited())
         return m_plans.settle([this, status] { Q_EMIT finished(status); });
     QMetaObject::invokeMethod(
@@ -102,7 +109,7 @@ void GuideFollow::fail(const Error &error)
         m_terminal.out.write(QByteArray(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n'));
     }
     complainInLines(m_terminal.errors, error.message);
-    end(error.code == "journal.unwritable"_L1 ? ExitUnknown : StatusFailed);
+    end(error.code == "journal.unwritable"_L1 || error.code == "run.unproven"_L1 ? ExitUnknown : StatusFailed);
 }
 
 void GuideFollow::interrupt()
@@ -124,7 +131,8 @@ bool GuideFollow::begin()
          .expect = [&watch = m_watch](const PlannedWork &work) { watch.expect(work); },
          .probeNow = [&watch = m_watch](TargetId target) { watch.probeNow(target); },
          .withoutSecrets = [&watch = m_watch](const QString &text) { return watch.withoutSecrets(text); },
-         .rehearse = m_options.perform},
+         .rehearse = m_options.perform,
+         .testNow = [&watch = m_watch] { watch.testNow(); }},
         m_clock, m_options.session);
     if (!opened) {
         fail(opened.error());
@@ -292,11 +300,25 @@ void GuideFollow::goOnByHand()
 
 bool GuideFollow::hasStopped() const
 {
-    return goAhead() && goAhead()->stop() && goAhead()->stop()->kind != RunStop::Kind::Halted;
+    return m_isLeft || (goAhead() && goAhead()->stop() && goAhead()->stop()->kind != RunStop::Kind::Halted);
+}
+
+bool GuideFollow::awaitsWordOnUsers() const
+{
+    const GateStatus *question = m_rollout ? m_rollout->question() : nullptr;
+    return m_isDeserted && question && question->gate.kind == GateKind::NoWorse;
 }
 
 void GuideFollow::endIfDeserted()
 {
+    if (awaitsWordOnUsers() && !m_isFinished && !m_asked) { // users may still come, and answer it
+        m_unprovenSince = m_unprovenSince.value_or(m_clock.now());
+        if (m_clock.now() - *m_unprovenSince < std::chrono::seconds(30))
+            return;
+        m_printer->interrupted();
+        return fail({u"run.unproven"_s, u"it is unknown whether the change works for users, and nobody answers"_s});
+    }
+    m_unprovenSince.reset();
     const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
     if (!m_isDeserted || !stop || m_isFinished || m_asked || m_rollout->state().isOver())
         return;
@@ -323,7 +345,8 @@ void GuideFollow::conclude()
     if (m_options.aborts)
         end(state.phase == RolloutPhase::Aborted ? 0 : StatusFailed);
     else if (state.isOver()) // whoever asked for an upgrade must not take its finished rollback for a success
-        end(state.phase == RolloutPhase::Completed && (m_options.rollsBack || state.plan->request.undo.isEmpty())
+        end(state.phase == RolloutPhase::Completed &&
+                    (m_options.rollsBack || m_options.session.journal == m_givenJournal)
                 ? 0
                 : StatusFailed);
 }
@@ -423,6 +446,7 @@ void GuideFollow::follow()
             m_options.perform(*state.plan, *state.current(), {});
     } while (m_options.confirmsManual && confirmManual());
     conclude();
+    endIfDeserted();
 }
 
 bool GuideFollow::confirmManual()

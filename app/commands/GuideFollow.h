@@ -56,12 +56,12 @@ public:
 
     /// Null before it has begun.
     const Rollout *rollout() const { return m_rollout; }
-    /// Whether a run waits for the person, or for something that is overdue.
+    /// Whether a run waits for the person or for something that is overdue, or has ended halfway.
     bool hasStopped() const;
 
 Q_SIGNALS:
     /// Once: 0 only when the whole procedure is complete (or aborted, if that was asked for), 2 when it was aborted or
-    /// cannot go on, 3 when interrupted.
+    /// cannot go on, 3 when interrupted or left unproven.
     void finished(int status);
 
 private:
@@ -82,6 +82,8 @@ private:
     void goOnByHand();
     /// With nobody to type, a run that needs a person ends the command.
     void endIfDeserted();
+    /// A soak has proven nothing, and nobody is there to say whether users can work.
+    bool awaitsWordOnUsers() const;
     GoAhead *goAhead() const { return m_session ? m_session->goAhead() : nullptr; }
     bool begin();
     bool awaitsBaseline();
@@ -105,6 +107,7 @@ private:
     Clock &m_clock;
     Terminal m_terminal;
     Options m_options;
+    QString m_givenJournal; ///< a rollback on the way has another
     SharedPlans m_plans;
     QStringList m_warnings;
     bool m_awaitsRecorder = false;
@@ -128,6 +131,8 @@ private:
     QString m_workTrouble;
     QString m_dumpTrouble;
     QString m_runTrouble;
+    std::optional<TimePoint> m_unprovenSince;
+    bool m_isLeft = false; ///< halfway, which deserves an alert
     bool m_isFinished = false;
 };
 

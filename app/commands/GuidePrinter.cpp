@@ -405,7 +405,9 @@ void GuidePrinter::showQuestion()
     if (m_rollout->isRejected(m_asked) && !hasFailed && !state.runs.empty() &&
         state.runs.back().step == state.current()->id)
         say(u"  "_s + question->result.evidence.english()); // nobody pasted it, so nobody was told why
-    if (question->result.isDoubtful)
+    if (question->gate.kind == GateKind::NoWorse)
+        say(u"  %1 Neither a go-ahead nor --confirm-manual answers this."_s.arg(question->result.evidence.english()));
+    else if (question->result.isDoubtful)
         say(u"  What Rollcall sees speaks against a yes, so --confirm-manual does not answer this."_s);
     say(u"  "_s + prompt);
     QJsonObject line = followLine({.kind = Kind::Gate,

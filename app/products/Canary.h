@@ -46,6 +46,8 @@ public:
     virtual void start() = 0;
     /// When watching: the next node posts without waiting for its turn.
     virtual void runNow() = 0;
+    /// The same on all nodes at once.
+    virtual void runEverywhere() = 0;
     /// While paused, completes the current activity but starts nothing new.
     virtual void setPaused(bool isPaused) = 0;
     /// Whether no activity is in progress.

@@ -34,6 +34,12 @@ void CanaryRunner::setPaused(bool isPaused)
         m_monitor->setPaused(isPaused);
 }
 
+void CanaryRunner::runEverywhere()
+{
+    if (m_monitor)
+        m_monitor->runEverywhere();
+}
+
 void CanaryRunner::runNow()
 {
     if (m_monitor)

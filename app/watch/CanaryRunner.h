@@ -16,6 +16,7 @@ public:
     void start(const std::vector<const Product *> &products, CanaryContext context);
     void stop();
     void runNow();
+    void runEverywhere();
     void setPaused(bool isPaused);
     /// Whether a single round is still running.
     bool isBusy() const { return m_isBusy; }

@@ -76,6 +76,12 @@ void Watch::probeNow(TargetId target)
         d->m_settingsFiles.refresh();
 }
 
+void Watch::testNow()
+{
+    if (d->m_phase == Private::Phase::Asking)
+        d->m_canary.runEverywhere();
+}
+
 void Watch::retryLogins()
 {
     d->m_hosts.retryLogins();

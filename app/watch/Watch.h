@@ -72,6 +72,8 @@ public:
     bool hasProbe(TargetId target, const QString &id) const;
     /// Runs all probes of one target (all targets if invalid) now, including those on demand.
     void probeNow(TargetId target = {});
+    /// Has the canary, if there is one, post on every node.
+    void testNow();
     /// If a password was refused, reads the secrets again and tries once more; likewise for ssh. Only for when a
     /// person asks, because each attempt counts towards locking the account.
     void retryLogins();

@@ -97,7 +97,8 @@ public:
             const bool isDue = each.isEntry == (session().state().phase == RolloutPhase::Entering);
             if (step() != current || each.passes() || !isDue)
                 continue;
-            if (each.gate.kind == GateKind::Confirmed)
+            if (each.gate.kind == GateKind::Confirmed ||
+                (each.gate.kind == GateKind::NoWorse && each.result.isForPerson))
                 EXPECT_TRUE(session().rollout().confirm(each.gate.id));
             else if (each.gate.kind == GateKind::Proved)
                 EXPECT_TRUE(session().rollout().prove(each.gate.id, bench.outputFor(each.gate)));
@@ -113,6 +114,14 @@ public:
             answer();
         }
         return wanted.isEmpty() ? session().state().phase == RolloutPhase::Completed : step() == wanted;
+    }
+
+    /// So that a soak has something to compare, and asks nobody.
+    void addUsers()
+    {
+        bench.cluster.uploads = [](const auto &) { return Attempts{.worked = 6, .seconds = 0.3}; };
+        for (int i = 0; i < 3; ++i)
+            sweep();
     }
 
     /// Gives the go-ahead for what is left, as a rehearsal.

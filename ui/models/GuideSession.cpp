@@ -21,6 +21,10 @@ Result<std::unique_ptr<GuideSession>> GuideSession::open(OpenClusters &clusters,
         if (clusters.whyNotAsked(cluster).isEmpty())
             clusters.probeNow(cluster, target);
     };
+    access.testNow = [&clusters, cluster] {
+        if (clusters.whyNotAsked(cluster).isEmpty())
+            clusters.testNow(cluster);
+    };
     access.withoutSecrets = [&clusters, cluster](const QString &text) {
         return clusters.contains(cluster) ? clusters.withoutSecrets(cluster, text) : text;
     };

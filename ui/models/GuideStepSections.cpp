@@ -101,7 +101,8 @@ public:
         for (const GateStatus &each : m_rollout.gates()) {
             // Questions come one at a time, in their own section.
             const bool isQuestion = each.gate.kind == GateKind::Confirmed || each.gate.kind == GateKind::Proved;
-            if (each.passes() ? !each.override : m_rollout.awaits(each) && !isQuestion) {
+            const bool isOpen = m_rollout.awaits(each) || (each.gate.kind == GateKind::NoWorse && m_rollout.trial());
+            if (each.passes() ? !each.override : isOpen && !isQuestion) {
                 GuideRow row = rowFor(each);
                 if (asked && asked->gate.id == each.gate.id && each.result.isDoubtful) // the question has them
                     row.details.clear();
@@ -202,9 +203,9 @@ private:
     {
         const GateResult &result = status.result;
         GuideRow row{.id = status.gate.id, .mark = markOf(result), .text = guide_words::gate(status.gate)};
-        if (status.gate.kind == GateKind::NoWorse && result.holds() && !result.isProven) {
+        if (status.gate.kind == GateKind::NoWorse && !result.isProven) {
             const bool isOpen = m_rollout.trial() && m_rollout.trial()->needsTime();
-            row.mark = isOpen ? GuideMark::Waiting : GuideMark::Unknown;
+            row.mark = isOpen || (!result.holds() && !result.isForPerson) ? GuideMark::Waiting : GuideMark::Unknown;
             row.details = {isOpen ? GuideSections::tr("Something may be worse. Finding out takes up to three minutes.")
                                   : guide_words::text(result.evidence)};
             return row;

@@ -47,6 +47,7 @@ public:
     QString historyTrouble(ClusterKey key) const override { return m_live.historyTrouble(key); }
     AgreementRequest awaited(ClusterKey key) const override { return m_live.awaited(key); }
     void probeNow(ClusterKey key, TargetId target) override { m_live.probeNow(key, target); }
+    void testNow(ClusterKey key) override { m_live.testNow(key); }
     void retryLogins(ClusterKey key) override { m_live.retryLogins(key); }
     void setPaused(ClusterKey key, bool isPaused) override { m_live.setPaused(key, isPaused); }
     Result<ClusterKey> open(const QString &path) override { return m_live.open(path); }

@@ -76,6 +76,8 @@ public:
     virtual Result<void> agreeToOwnChange(const QString &, const std::optional<ClusterFile> &) { return {}; }
 
     virtual void probeNow(ClusterKey key, TargetId target) = 0;
+    /// See Watch::testNow().
+    virtual void testNow(ClusterKey) {}
     /// See Watch::retryLogins().
     virtual void retryLogins(ClusterKey) {}
     virtual void setPaused(ClusterKey key, bool isPaused) = 0;

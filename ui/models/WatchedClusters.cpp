@@ -212,6 +212,11 @@ void WatchedClusters::probeNow(ClusterKey key, TargetId target)
     entry(key).watch->probeNow(target);
 }
 
+void WatchedClusters::testNow(ClusterKey key)
+{
+    entry(key).watch->testNow();
+}
+
 void WatchedClusters::retryLogins(ClusterKey key)
 {
     entry(key).watch->retryLogins();

@@ -44,6 +44,7 @@ public:
     Result<void> agree(const std::vector<Agreement> &agreements) override;
     Result<void> agreeToOwnChange(const QString &path, const std::optional<ClusterFile> &before) override;
     void probeNow(ClusterKey key, TargetId target) override;
+    void testNow(ClusterKey key) override;
     void retryLogins(ClusterKey key) override;
     void setPaused(ClusterKey key, bool isPaused) override;
     Result<ClusterKey> open(const QString &path) override;

@@ -184,12 +184,12 @@ GateResult evaluateGate(const Gate &gate, const ClusterState &state, const GateC
 {
     const Gate present = gates::withPresentPods(gate, state);
     const gates::Judging judging(present, state, context);
-    if (isOfPerson(gate.kind) || gate.kind == GateKind::NoWorse) // a gap in watching ends no hold
-
+    if (isOfPerson(gate.kind))
         return judged(judging);
-    if (state.isPaused)
+    const bool needsWatch = gate.kind != GateKind::NoWorse; // a gap in watching ends no hold
+    if (needsWatch && state.isPaused)
         return gates::result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "The watch is paused."));
-    if (state.isOffline)
+    if (needsWatch && state.isOffline)
         return gates::result(Verdict::Unknown,
                              QT_TRANSLATE_NOOP("Wording", "This computer has no connection to the cluster."));
     GateResult result = judged(judging);

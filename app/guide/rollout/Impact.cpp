@@ -32,7 +32,7 @@ QJsonObject Impact::toJson() const
                      {u"longestGapMs"_s, static_cast<qint64>(longestGap.count())},
                      {u"incidents"_s, QJsonArray::fromStringList(incidents)},
                      {u"causes"_s, QJsonArray::fromStringList(causes)},
-                     {u"failedOfUsers"_s, failedOfUsers}};
+                     {u"failedOfUsers"_s, failedOfUsers ? QJsonValue(*failedOfUsers) : QJsonValue()}};
     if (failingSince > 0)
         json.insert(u"failingSinceMs"_s, failingSince);
     return json;
@@ -49,7 +49,7 @@ Impact Impact::fromJson(const QJsonObject &object)
             Milliseconds(count(u"longestGapMs")),
             list(u"incidents"),
             list(u"causes"),
-            count(u"failedOfUsers"),
+            object[u"failedOfUsers"].isDouble() ? std::optional<qint64>(count(u"failedOfUsers")) : std::nullopt,
             std::max<qint64>(0, object[u"failingSinceMs"].toInteger())};
 }
 
@@ -83,6 +83,12 @@ void ImpactMeter::skipWarningsOf(const ClusterState &state, const QString &added
                 m_older.insert(fault.kin(), finding.severity);
         }
     }
+}
+
+void ImpactMeter::noteHold(const QJsonObject &hold)
+{
+    if (hold.contains(u"refusals"))
+        m_impact.addFailedOfUsers(hold[u"refusals"].toInteger());
 }
 
 void ImpactMeter::noteIncidents(const ClusterState &state)
@@ -147,13 +153,15 @@ void ImpactMeter::noteOutcomes(const ClusterState &state)
         m_runs = {};
         return m_witnesses.reset();
     }
+    if (state.activities && (state.activities->counters || state.activities->log))
+        m_impact.addFailedOfUsers(0);
     if (!m_witnesses) {
         m_witnesses.emplace().take(state); // what it has so far is from before
         return;
     }
     for (const UserOutcome &outcome : m_witnesses->take(state)) {
         if (outcome.isOfRequests() && outcome.witness != UserOutcome::Witness::Log)
-            m_impact.failedOfUsers += qint64(std::min(outcome.failed, 1e9));
+            m_impact.addFailedOfUsers(qint64(std::min(outcome.failed, 1e9)));
         const bool isOwn = outcome.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::Probe;
         if (!state.file->hasProxy() || (isOwn && outcome.refused > 0))
             continue;

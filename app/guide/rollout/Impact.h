@@ -19,14 +19,16 @@ struct Impact
     Milliseconds longestGap{0}; ///< from a failed request to the first success
     QStringList incidents = {}; ///< unplanned problems in English; of warnings, only those that began meanwhile
     QStringList causes = {};    ///< for each incident, the key of its finding; journals of 0.3.0 and earlier have none
-    qint64 failedOfUsers = 0;   ///< users' own requests, as the nodes or the access log counted them
-    qint64 failingSince = 0;    ///< milliseconds since 1970; 0: no gap is open. It may go on in a rollback
+    /// Users' own requests, as the nodes or the access log counted them; absent if neither did.
+    std::optional<qint64> failedOfUsers = {};
+    qint64 failingSince = 0; ///< milliseconds since 1970; 0: no gap is open. It may go on in a rollback
 
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;
     /// `findings`: the keys of a problem's findings, its cause first. The message replaces the incidents of these
     /// findings if it tells more. If there are none, it is appended.
     void noteIncident(const QStringList &findings, const QString &message);
+    void addFailedOfUsers(qint64 more) { failedOfUsers = failedOfUsers.value_or(0) + more; }
     QJsonObject toJson() const;
     static Impact fromJson(const QJsonObject &object);
 
@@ -54,7 +56,7 @@ public:
     /// `knowsWork` is false if the watch has yet to learn what is planned, and so takes that for faults.
     void observe(const ClusterState &state, bool knowsWork = true);
     /// Adds the refusals for which the procedure is held; others may be the users' own mistakes.
-    void noteHold(const QJsonObject &hold) { m_impact.failedOfUsers += hold[u"refusals"].toInteger(); }
+    void noteHold(const QJsonObject &hold);
     const std::optional<Outage> &outage() const { return m_outage; }
     /// Whether harm was seen that `recorded` lacks. A long outage is news each time that its failures have doubled.
     bool hasNewsSince(const Impact &recorded) const;

@@ -300,6 +300,9 @@ void Rollout::compare()
         if (m_beforeUsers) // proving that users arrive may have taken a while
             m_trial->countFrom(*m_beforeUsers);
     }
+    using Soak = soak::Comparison::Soak;
+    if (m_state.current()->isSoak)
+        m_trial->setSoak(soakLeft() == Milliseconds(0) ? Soak::Over : Soak::Running);
     m_trial->observe(*m_cluster, soak::sidesOf(m_state, *m_cluster), soak::holdToCheck(m_state));
     if (soak::holdOf(m_state).isEmpty())
         m_meter.noteHold(m_trial->regression());
@@ -441,10 +444,10 @@ bool Rollout::advance()
     case Phase::Entering:
         return arePassed(step->entry) && begin();
     case Phase::Working:
-        if (!arePassed(step->exit))
-            return false;
         if (!step->isSoak)
-            return record(newEvent(Kind::Done)).ok();
+            return arePassed(step->exit) && record(newEvent(Kind::Done)).ok();
+        if (!std::ranges::all_of(step->exit, [this](const Gate &gate) { return m_state.allowsSoak(gate); }))
+            return false;
         m_calmSince = m_clock.now();
         m_disturbance = {};
         return record(newEvent(Kind::Soaking)).ok();
@@ -466,7 +469,7 @@ bool Rollout::advanceSoak()
             disturbance = GuideText{.text = QString::fromUtf8(text), .values = std::move(values)};
     };
     for (const Gate &gate : step.exit) {
-        if (!m_state.isPassed(gate))
+        if (!m_state.allowsSoak(gate))
             disturbance = disturbance.value_or(m_state.gates.at(gate.id).evidence);
     }
     for (const Finding &finding : m_cluster->findings) {
@@ -494,7 +497,8 @@ bool Rollout::advanceSoak()
     if (!m_calmSince)
         m_calmSince = m_clock.now();
     const auto calm = std::chrono::duration_cast<Milliseconds>(m_clock.now() - *m_calmSince);
-    if (calm < m_state.soak || (m_trial && m_trial->needsTime()))
+    const Gate *comparison = soak::comparingGate(&step);
+    if (calm < m_state.soak || (m_trial && m_trial->needsTime()) || (comparison && !m_state.isPassed(*comparison)))
         return false;
     RolloutEvent done = newEvent(Kind::Done);
     done.calm = calm;

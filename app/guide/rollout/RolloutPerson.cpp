@@ -166,6 +166,8 @@ Result<void> Rollout::recordRun(CommandRun run)
 
 bool Rollout::awaits(const GateStatus &status) const
 {
+    if (status.gate.kind == GateKind::NoWorse && !status.result.isForPerson && m_state.allowsSoak(status.gate))
+        return false; // only the soak time is awaited
     return !status.passes() && (status.isEntry || m_state.phase != Phase::Entering);
 }
 

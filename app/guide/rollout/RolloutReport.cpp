@@ -73,7 +73,8 @@ Impact totalImpactOf(const RolloutState &state)
     total.failed += state.impact.failed;
     total.longestGap = std::max(total.longestGap, state.impact.longestGap);
     total.failingSince = state.impact.failingSince;
-    total.failedOfUsers += state.impact.failedOfUsers;
+    if (state.impact.failedOfUsers)
+        total.addFailedOfUsers(*state.impact.failedOfUsers);
     for (qsizetype i = 0; i < state.impact.incidents.size(); ++i) {
         const QString cause = state.impact.causes.value(i);
         total.noteIncident({cause.isEmpty() ? state.impact.incidents[i] : cause}, state.impact.incidents[i]);
@@ -422,7 +423,9 @@ std::vector<GuideText> experienceOf(const RolloutState &state)
                                           : QT_TRANSLATE_NOOP("Wording", "No gap in service was seen."),
             durationValue(impact.longestGap));
     if (impact.failedOfUsers > 0)
-        add(QT_TRANSLATE_NOOP("Wording", "Failed requests of users, in all: {value}."), impact.failedOfUsers);
+        add(QT_TRANSLATE_NOOP("Wording", "Failed requests of users, in all: {value}."), *impact.failedOfUsers);
+    else if (!impact.failedOfUsers)
+        add(QT_TRANSLATE_NOOP("Wording", "It is unknown whether requests of users failed: nothing counted them."));
     if (impact.incidents.isEmpty())
         add(QT_TRANSLATE_NOOP("Wording", "No incident began while the guide was watching."));
     for (const QString &incident : impact.incidents)

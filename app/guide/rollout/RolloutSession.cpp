@@ -5,7 +5,9 @@
 #include "guide/rollout/OtherProcedure.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/SavedGoroutines.h"
+#include "guide/rollout/Standing.h"
 #include "guide/run/Unlocking.h"
+#include "guide/soak/Comparison.h"
 
 #include <QDir>
 #include <QFile>
@@ -243,10 +245,13 @@ void RolloutSession::publishWork()
     const RolloutState &state = m_rollout->state();
     if (m_leftAt && state.step > *m_leftAt + 1 && !state.plan->steps[state.step - 1].commands.empty())
         m_leftAt.reset(); // somebody has gone on by hand
-    if (const RunStop *stop = m_goAhead && !state.isOver() ? m_goAhead->stop() : nullptr)
+    if (const RunStop *stop = m_goAhead && !state.isOver() ? m_goAhead->stop() : nullptr) {
         planned.stop = evidenceOf(*stop, *m_rollout);
-    else if (m_leftAt && !planned.isEmpty())
+    } else if (m_leftAt && !state.isOver()) {
         planned.stop = evidenceOfEnd(*state.plan);
+        if (m_rollout->cluster() && areUsersCutOff(*m_rollout))
+            planned.stop.insert(u"cutsOff"_s, true);
+    }
     const bool isChanged = planned != m_published;
     m_published = std::move(planned);
     QJsonObject about{{u"title"_s, state.plan->title.toJson()},
@@ -278,6 +283,12 @@ void RolloutSession::storePending(const ClusterState &state)
 void RolloutSession::probeEarly()
 {
     const TimePoint now = m_clock.now();
+    if (!m_rollout->trial() || !m_rollout->trial()->wantsTest()) {
+        m_testedAt.reset();
+    } else if (!m_testedAt || now - *m_testedAt >= 4 * BetweenProbes) {
+        m_testedAt = now;
+        m_cluster.testNow();
+    }
     for (const WantedAnswer &wanted : m_rollout->wanted()) {
         const auto last = m_probed.find(wanted.target);
         if (last != m_probed.end() && now - last->second < BetweenProbes)

@@ -36,7 +36,8 @@ public:
         std::function<void(const PlannedWork &)> expect;
         std::function<void(TargetId)> probeNow; ///< an invalid id means all targets
         std::function<QString(const QString &)> withoutSecrets;
-        Rehearse rehearse = {}; ///< for a run that is a rehearsal
+        Rehearse rehearse = {};                ///< for a run that is a rehearsal
+        std::function<void()> testNow = [] {}; ///< has the canary post on every node
     };
     struct Options
     {
@@ -73,7 +74,7 @@ public:
     /// Call once the person has seen the scope and consented. It replaces an earlier go-ahead.
     void run(RunScope shown);
     /// From now on, each step needs its own consent again. The commands of the current one go on.
-    /// `isLeft`: the person has gone away, so work that is half done raises `upgrade.stopped`.
+    /// `isLeft`: the person has gone away, which raises `upgrade.stopped`.
     void endRun(bool isLeft = false);
     /// Null: there is none.
     GoAhead *goAhead() const { return m_goAhead.get(); }
@@ -125,6 +126,7 @@ private:
     std::optional<std::size_t> m_leftAt; ///< the step at which the person left a run
     Options m_options;
     std::map<TargetId, TimePoint> m_probed;
+    std::optional<TimePoint> m_testedAt;
 };
 
 } // namespace rollcall

@@ -155,6 +155,13 @@ bool RolloutState::isPassed(const Gate &gate) const
                        [&gate](const GateOverride &each) { return each.gate == gate.id; });
 }
 
+bool RolloutState::allowsSoak(const Gate &gate) const
+{
+    const auto memory = gates.find(gate.id);
+    return isPassed(gate) || (gate.kind == GateKind::NoWorse && memory != gates.end() &&
+                              memory->second.verdict == GateResult::Verdict::Unknown);
+}
+
 std::optional<Error> RolloutState::objection(const RolloutEvent &event) const
 {
     const RolloutTransition *row = transitionFor(phase, event.kind);
@@ -188,7 +195,10 @@ std::optional<Error> RolloutState::objection(const RolloutEvent &event) const
                          u"say why, in %1 letters at least: the reason stays in the report"_s.arg(ShortestReason)};
         return {};
     case Kind::Soaking:
-        return in->isSoak ? unpassed(in->exit) : notAllowed(u"this step has no soak time"_s);
+        if (!in->isSoak)
+            return notAllowed(u"this step has no soak time"_s);
+        return std::ranges::all_of(in->exit, std::bind_front(&RolloutState::allowsSoak, this)) ? std::nullopt
+                                                                                               : unpassed(in->exit);
     case Kind::Done:
         if (in->isSoak && (phase != Phase::Soaking || event.calm < soak))
             return notAllowed(u"the soak time is not over"_s);

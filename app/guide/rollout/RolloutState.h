@@ -143,6 +143,8 @@ struct RolloutState
     const CommandRun *openRun() const;
     /// Whether the gate holds, or was overridden in this step.
     bool isPassed(const Gate &gate) const;
+    /// Whether the soak time may run: the comparison gathers its evidence meanwhile.
+    bool allowsSoak(const Gate &gate) const;
     /// What steps that are done brought about and what has to last: version, health, membership and configuration of
     /// their nodes. Of each kind the last gate that was about a node, for these nodes alone. Leaves out gates that were
     /// overridden, nodes that are stopped on purpose, and what the step in hand asks for by itself.

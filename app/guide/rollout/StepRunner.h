@@ -63,6 +63,8 @@ public:
     /// Stops the running command, and drops those after it.
     void cancel();
     bool isCancelling() const;
+    /// Lets the running command finish, and drops those after it.
+    void dropQueued() { m_queue.clear(); }
     /// Ends a command at once if it still waits for its login, and so cannot have run.
     void dropUnsent();
     /// Whether it is connected to the running command, or trying to.

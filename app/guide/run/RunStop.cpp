@@ -199,13 +199,15 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
 QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
 {
     static const std::map<StopKind, QLatin1StringView> Words{
-        {StopKind::Login, "login"_L1},     {StopKind::Failed, "failed"_L1},     {StopKind::NoStart, "no-start"_L1},
-        {StopKind::Stalled, "stalled"_L1}, {StopKind::Unsafe, "unsafe"_L1},     {StopKind::Cleared, "cleared"_L1},
-        {StopKind::Slow, "slow"_L1},       {StopKind::Question, "question"_L1}, {StopKind::AsksAgain, "question"_L1}};
+        {StopKind::Login, "login"_L1},      {StopKind::Failed, "failed"_L1},     {StopKind::NoStart, "no-start"_L1},
+        {StopKind::Stalled, "stalled"_L1},  {StopKind::Unsafe, "unsafe"_L1},     {StopKind::Cleared, "cleared"_L1},
+        {StopKind::Slow, "slow"_L1},        {StopKind::Question, "question"_L1}, {StopKind::AsksAgain, "question"_L1},
+        {StopKind::YourTurn, "question"_L1}};
     const RolloutState &state = rollout.state();
     const auto word = Words.find(stop.kind);
-    // A question may be gone with the next answers.
-    if (word == Words.end() || (stop.isPersonsTurn() && stop.since.secsTo(rollout.cluster()->utc) < 30))
+    // A question may be gone with the next answers, and a step by hand takes its time.
+    const qint64 patience = stop.kind == StopKind::YourTurn ? 600 : 30;
+    if (word == Words.end() || (stop.isPersonsTurn() && stop.since.secsTo(rollout.cluster()->utc) < patience))
         return {};
     const ProcedurePlan &plan = *state.plan;
     QString detail = (stop.kind == StopKind::Login ? stop.advice.details.front() : stop.advice.headline).english();

@@ -105,6 +105,8 @@ void Comparison::observe(const ClusterState &state, const Sides &sides, const QJ
     bool isNews = sides != m_sides || held != m_held || !m_begunAt || (wasPatient && age() >= Patience);
     m_sides = sides;
     m_held = held;
+    m_test = CanaryTest::of(state, sides.changed, *m_firstLook);
+    m_hasWaited = m_now - *m_firstLook >= 4 * state.file->interval;
     for (const TargetStatePtr &target : state.targets)
         isNews |= read(*target);
     isNews |= readAccessLog(state);
@@ -349,6 +351,12 @@ QJsonObject Comparison::regression() const
     if (!m_sides.version.isEmpty())
         evidence.insert(u"version", m_sides.version);
     return evidence;
+}
+
+bool Comparison::wantsTest() const
+{
+    return m_test.result == CanaryTest::Result::Pending &&
+           std::chrono::duration<double>(m_now - m_firstLook.value_or(m_now)).count() < Patience;
 }
 
 bool Comparison::needsTime() const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/soak/CanaryTest.h"
 #include "guide/soak/Figures.h"
 
 #include <QSet>
@@ -51,6 +52,15 @@ public:
     QJsonObject regression() const;
     /// Whether a little more time should decide.
     bool needsTime() const;
+    enum class Soak { None, Running, Over };
+    /// How far the step's soak time is.
+    Soak soak() const { return m_soak; }
+    void setSoak(Soak soak) { m_soak = soak; }
+    const CanaryTest &test() const { return m_test; }
+    /// Whether the canary should post now. One that cannot is not asked for ever.
+    bool wantsTest() const;
+    /// Whether the first readings, and the canary's result, have had their time to arrive.
+    bool hasWaited() const { return m_hasWaited; }
     /// The time that the rows cover.
     Milliseconds span() const { return std::min(m_window, Milliseconds(qint64(1000 * age()))); }
 
@@ -93,6 +103,9 @@ private:
     double m_share = 1;              ///< of its requests that go to the changed nodes; 0: it lacks the successes
     QSet<int> m_crowded;             ///< ways in which several of its clients have failed
     std::vector<Row> m_rows;
+    Soak m_soak = Soak::None;
+    CanaryTest m_test;
+    bool m_hasWaited = false;
 };
 
 } // namespace rollcall::soak

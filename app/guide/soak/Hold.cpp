@@ -60,21 +60,35 @@ GateResult resultOf(const Comparison &comparison)
 {
     if (const QJsonObject worse = comparison.regression(); !worse.isEmpty())
         return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, worse}});
+    const CanaryTest &test = comparison.test();
+    if (test.result == CanaryTest::Result::Failed)
+        return gates::result(GateResult::Verdict::NotYet,
+                             QT_TRANSLATE_NOOP("Wording", "The canary's test has failed on {node}: {why}"),
+                             {{u"node"_s, test.node}, {u"why"_s, test.cause}});
     const bool isUnclear = std::ranges::count(comparison.rows(), Level::Unclear, &Row::level) > 0;
     const auto compared = std::ranges::count_if(
         comparison.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
-    if (!isUnclear && compared > 0)
+    const bool awaitsTest = test.result == CanaryTest::Result::Pending && !comparison.hasWaited();
+    if (!isUnclear && !awaitsTest && compared > 0)
         return gates::result(
             GateResult::Verdict::Holds,
             QT_TRANSLATE_NOOP("Wording",
                               "Nothing is clearly worse. Activities with enough requests to compare: {count}."),
             {{u"count"_s, qint64(compared)}});
-    GateResult inconclusive =
-        gates::result(GateResult::Verdict::Holds,
-                      isUnclear ? QT_TRANSLATE_NOOP("Wording", "Something may be worse, but not clearly.")
-                                : QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
-    inconclusive.isProven = false;
-    return inconclusive;
+    if (!isUnclear && test.result == CanaryTest::Result::Passed)
+        return gates::result(GateResult::Verdict::Holds,
+                             QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare, but the canary has "
+                                                          "posted, uploaded and downloaded."));
+    // A step without soak time leaves the proof to the soak that follows it.
+    GateResult open = gates::result(
+        comparison.soak() == Comparison::Soak::None ? GateResult::Verdict::Holds : GateResult::Verdict::Unknown,
+        isUnclear    ? QT_TRANSLATE_NOOP("Wording", "Something may be worse, but not clearly.")
+        : awaitsTest ? QT_TRANSLATE_NOOP("Wording", "The canary has not finished its test yet.")
+                     : QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
+    open.isProven = false;
+    open.isForPerson = open.isDoubtful =
+        comparison.soak() == Comparison::Soak::Over && comparison.hasWaited() && !comparison.needsTime();
+    return open;
 }
 
 GuideText reasonOf(const QJsonObject &hold)

@@ -13,6 +13,7 @@ const Gate *comparingGate(const ProcedureStep *step);
 /// Whether users may meet the change once this step has begun.
 bool beginsChange(const ProcedureStep &step);
 Sides sidesOf(const RolloutState &state, const ClusterState &cluster);
+/// Without evidence it is unknown, and once the soak time is over, a question that nothing answers automatically.
 GateResult resultOf(const Comparison &comparison);
 
 /// The evidence of `upgrade.held`; empty if the procedure is not on hold.

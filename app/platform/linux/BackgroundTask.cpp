@@ -158,13 +158,16 @@ bool DetachedThread::wait(std::chrono::milliseconds patience) const
 bool runWithTimeout(std::function<void()> work, std::chrono::milliseconds patience)
 {
     const auto awaited = DetachedThread(std::move(work)).m_awaited;
-    const std::chrono::milliseconds bearable = g_hanging > 0 ? std::min(patience, AtOnce) : patience;
+    // Work that begins after a signal belongs to the exit, such as a last alert, and gets a moment.
+    const bool isOfExit = g_isOver;
+    const std::chrono::milliseconds bearable = g_hanging > 0 || isOfExit ? std::min(patience, AtOnce) : patience;
+    const auto last = std::chrono::steady_clock::now() + std::chrono::seconds(isOfExit ? 1 : 0);
     std::chrono::milliseconds asleep{0};
     std::unique_lock lock(awaited->mutex);
     while (!awaited->finished.wait_for(lock, Look, [&] { return awaited->isDone; })) {
         if (asleepAfter(awaited->thread))
             asleep += Look;
-        if (asleep >= bearable || g_isOver) {
+        if (asleep >= bearable || (g_isOver && std::chrono::steady_clock::now() >= last)) {
             awaited->isGivenUp = true;
             ++g_hanging;
             return false;

@@ -73,6 +73,12 @@ void Rounds::runNow()
         m_timer->startAt(m_turnAt);
 }
 
+void Rounds::runEverywhere()
+{
+    m_isEverybodysTurn = true;
+    runNow();
+}
+
 void Rounds::setPaused(bool isPaused)
 {
     if (std::exchange(m_isPaused, isPaused) == isPaused)
@@ -165,6 +171,13 @@ void Rounds::takeTurn()
         std::erase_if(senders, [sender](const Doubt &doubt) { return doubt.sender == sender; });
         if (sender)
             senders.push_back({sender, false, true});
+    }
+    if (std::exchange(m_isEverybodysTurn, false)) {
+        senders.clear();
+        for (const auto &node : m_nodes) {
+            if (isPresent(node.get()))
+                senders.push_back({node.get(), false, true});
+        }
     }
     post(senders);
 }
@@ -324,6 +337,9 @@ void Rounds::turnsOver()
                 stored.insert(node.get());
         }
     }
+    for (const auto &turn : over) // what the ledger has of these is older, and must not replace what they just said
+        std::erase_if(stored,
+                      [&turn](NodeSession *node) { return turn->outcomes().unanswered.contains(node->target()); });
     for (const auto &node : m_nodes) {
         const DeliveryFact arrived = m_ledger.arrivedAt(node->target());
         if (concerned.contains(node.get()) && !arrived.deliveries.empty())

@@ -23,6 +23,7 @@ public:
 
     void start() override;
     void runNow() override;
+    void runEverywhere() override;
     void setPaused(bool isPaused) override;
     bool isIdle() const override;
     /// Whether there is any node to post on.
@@ -66,6 +67,7 @@ private:
     Stage m_stage = Stage::Resting;
     bool m_isPaused = false;
     bool m_hasCleared = false;
+    bool m_isEverybodysTurn = false;
     int m_preparing = 0;
     std::set<TargetId> m_present; ///< took part in the last round
     TargetId m_lastSender;

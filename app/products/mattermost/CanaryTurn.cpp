@@ -75,11 +75,17 @@ void Turn::upload()
         else if (!m_fileId.isEmpty())
             m_outcomes.files[m_plan.sender->target()] = QString();
         else if (!outcome.answered())
-            m_plan.sender->voice().tell(u"canary.file"_s, outcome);
+            tellUnanswered(*m_plan.sender, outcome);
         else
             m_outcomes.files[m_plan.sender->target()] = statusText(http);
         post();
     });
+}
+
+void Turn::tellUnanswered(NodeSession &node, const Outcome &outcome)
+{
+    m_outcomes.unanswered.insert(node.target());
+    node.voice().tell(u"canary.file"_s, outcome);
 }
 
 void Turn::post()
@@ -148,7 +154,7 @@ void Turn::readFiles()
     if (m_fileId.isEmpty())
         return;
     for (NodeSession *reader : m_plan.receivers) {
-        if (reader == m_plan.sender)
+        if (reader == m_plan.sender && m_plan.receivers.size() > 1)
             continue;
         ++m_open;
         m_calls.ask(reader->request("GET", u"/api/v4/files/%1"_s.arg(m_fileId)), [this, reader](HttpResult &&http) {
@@ -156,7 +162,7 @@ void Turn::readFiles()
             --m_open;
             const Outcome outcome = judge(http, m_context.clock, u"read_channel"_s);
             if (!outcome.answered())
-                reader->voice().tell(u"canary.file"_s, outcome);
+                tellUnanswered(*reader, outcome);
             else if (errorId(http.body) == "app.file_info.get.app_error"_L1 && http.status == 404)
                 reader->voice().withdraw(u"canary.file"_s); // its row is not on the replica yet
             else if (http.status != 200)

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <vector>
 
 namespace rollcall::mattermost::canary {
@@ -29,6 +30,7 @@ public:
         bool wasPosted = false;
         std::map<TargetId, std::optional<std::chrono::microseconds>> arrivals;
         std::map<TargetId, QString> files; ///< error by reader, empty on success; for the sender: the upload
+        std::set<TargetId> unanswered;     ///< an upload or download there was refused, or got no answer
     };
     /// Runs once, when everything has finished. May destroy the turn.
     using Done = std::function<void(Turn &)>;
@@ -44,6 +46,7 @@ public:
 private:
     void upload();
     void post();
+    void tellUnanswered(NodeSession &node, const Outcome &outcome);
     void posted(const HttpResult &http);
     void readFiles();
     void search(const QString &probe, const QString &name, const QString &path, const QString &term, int minimum);

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A rehearsed upgrade to a version with a flaw.
 #include "WatchedDemo.h"
+#include "commands/DemoConsole.h"
 #include "commands/GuideFollow.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
+#include "guide/procedure/Rehearsal.h"
 #include "incidents/IncidentTracker.h"
 
 #include <QJsonDocument>
@@ -97,6 +99,82 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     const QByteArray text = printed.readAll();
     EXPECT_EQ(text.count("Type drain, rollback"), 2) << text.toStdString();
     EXPECT_TRUE(text.contains("! Checking the fix"));
+}
+
+/// An upgrade with `--confirm-manual`, where no metrics or log count what users do.
+class UncountedUsers : public testing::Test
+{
+protected:
+    void upgrade(bool hasCanary, bool isBad)
+    {
+        using namespace Qt::StringLiterals;
+        watched.emplace(DemoCluster::Options{.nodes = 2, .canary = hasCanary}, false);
+        ClusterFile file = watched->watch().file();
+        for (Node &node : file.nodes)
+            node.metrics = MetricsSettings{.enabled = false};
+        watched->watch().setFile(file);
+        ASSERT_TRUE(!isBad || watched->demo.inject(u"new-version-breaks-uploads"_s).ok());
+        GuideFollow::Options options{.confirmsManual = true, .readsAnswers = false};
+        options.session.journal = m_folder.filePath(u"journal"_s);
+        options.session.workFolder = m_folder.path();
+        options.session.soak = std::chrono::seconds(10);
+        options.session.plan =
+            ProcedureBook::builtIn(u"mattermost"_s)
+                .value()
+                .plan(file, {.procedure = u"upgrade"_s, .from = DemoCluster::Options().version, .to = u"11.7.9"_s})
+                .value();
+        options.perform = [this](const ProcedurePlan &plan, const ProcedureStep &step, const GoAhead::Done &) {
+            for (const QString &line : rehearsalOf(plan, step))
+                EXPECT_TRUE(DemoConsole(watched->demo).obey(line).isOk) << line.toStdString();
+        };
+        guide.emplace(watched->watch(), watched->clock, Terminal{m_out, m_out}, options);
+        guide->start();
+        ASSERT_TRUE(watched->runUntil(std::chrono::minutes(8),
+                                      [this] { return guide->rollout() && guide->rollout()->trial(); }));
+        watched->runUntil(std::chrono::minutes(2), [this] { return step() != "node1.soak"; });
+    }
+    std::string step() const { return guide->rollout()->state().current()->id.toStdString(); }
+    std::string evidence() const
+    {
+        return guide->rollout()
+            ->state()
+            .gates.at(QStringLiteral("node1.soak.no-worse"))
+            .evidence.english()
+            .toStdString();
+    }
+
+private:
+    QTemporaryDir m_folder;
+    QFile m_printed{m_folder.filePath(QStringLiteral("printed"))};
+    Output m_out{m_printed.open(QFile::WriteOnly) ? m_printed.handle() : -1};
+
+protected:
+    std::optional<WatchedDemo> watched;
+    std::optional<GuideFollow> guide;
+};
+
+TEST_F(UncountedUsers, OnlyAPersonEndsTheSoak)
+{
+    ASSERT_NO_FATAL_FAILURE(upgrade(false, true));
+    EXPECT_EQ(step(), "node1.soak");
+    EXPECT_TRUE(guide->rollout()->impact().toJson().value(u"failedOfUsers").isNull());
+    guide->answer(QStringLiteral("yes"));
+    EXPECT_EQ(step(), "node2.drain");
+}
+
+TEST_F(UncountedUsers, TheCanaryProvesAGoodVersion)
+{
+    ASSERT_NO_FATAL_FAILURE(upgrade(true, false));
+    EXPECT_EQ(step(), "node2.drain");
+    EXPECT_THAT(evidence(), testing::HasSubstr("the canary has posted, uploaded and downloaded"));
+}
+
+TEST_F(UncountedUsers, TheCanaryStopsABadVersion)
+{
+    ASSERT_NO_FATAL_FAILURE(upgrade(true, true));
+    EXPECT_EQ(step(), "node1.soak");
+    EXPECT_THAT(evidence(), testing::StartsWith("The canary's test has failed on node1: a file cannot be stored"));
+    EXPECT_FALSE(guide->rollout()->question());
 }
 
 INSTANTIATE_TEST_SUITE_P(Guide, BadVersion,

@@ -64,8 +64,11 @@ protected:
     {
         const auto isPrinted = [&] {
             m_printed.seek(m_read);
-            m_text += m_printed.readAll();
+            const QByteArray more = m_printed.readAll();
+            m_text += more;
             m_read = m_printed.pos();
+            if (more.contains("Can users do their work"))
+                guide->answer(u"yes"_s);
             return m_text.contains(text);
         };
         return testing::AssertionResult(site->runUntil(within, isPrinted, 250ms)) << m_text.right(2500).toStdString();

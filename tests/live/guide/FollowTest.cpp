@@ -74,6 +74,24 @@ TEST_F(Follow, AKilledUpgradeGoesOnWhereItWasToItsEnd)
         EXPECT_TRUE(all.contains(node + u".stop"_s)) << all.join(u' ').toStdString();
 }
 
+TEST_F(Follow, ACompletedRollbackIsASuccessOnlyByItsOwnJournal)
+{
+    const auto statusOf = [this](const QStringList &more) {
+        Program program(arguments(more), environment());
+        EXPECT_TRUE(waitLong([&] { return program.isFinished(); })) << program.out.right(2000).toStdString();
+        return program.status();
+    };
+    Program first(arguments({u"restart"_s, u"node1"_s, u"--journal"_s, journal()}), environment());
+    ASSERT_TRUE(waitLong([&] { return done(first).contains(u"node1.drain"_s) || first.isFinished(); }));
+    first.process.terminate();
+    ASSERT_TRUE(waitUntil([&] { return first.isFinished(); }));
+    Program back({u"guide"_s, u"--demo"_s, u"rollback"_s, journal(), u"--confirm-manual"_s}, environment());
+    ASSERT_TRUE(waitLong([&] { return back.isFinished(); }));
+    ASSERT_EQ(back.status(), 0) << back.errors.toStdString();
+    EXPECT_EQ(statusOf({u"--resume"_s, journal().replace(u".journal"_s, u"-rollback.journal"_s)}), 0);
+    EXPECT_EQ(statusOf({u"--resume"_s, journal()}), 2);
+}
+
 TEST_F(Follow, ALineWithoutEndIsAnsweredOnce)
 {
     Program program(

@@ -217,8 +217,9 @@ class Scenes:
         wait_for(node.is_busy, 'the stop')
         guide.type('abort')
         guide.see('No further step begins')
-        guide.process.send_signal(signal.SIGINT)
+        guide.process.send_signal(signal.SIGHUP)
         self.assertEqual(self.end(guide), 3)
+        self.assertIn('the guide was closed halfway', self.alerts[0]['problem']['headline'])
         resume = guide.see(r'to go on: rollcall guide \S+ (.*)')[1].split()
         node.let_go()
         wait_for(lambda: not node.is_busy(), 'the end of the stop')
@@ -230,8 +231,8 @@ class Scenes:
         guide = self.run_it(*resume)
         guide.see(r'(?s)has stopped. Failed on .*\| Job for mattermost.service failed.\n +Users are served by node2.*'
                   'Done: Stop Mattermost on node1.*Type rollback.*type run to try again')
-        wait_for(lambda: self.alerts, 'the alert')
-        self.assertIn('has stopped: a step failed on node1', self.alerts[0]['problem']['headline'])
+        wait_for(lambda: any('has stopped: a step failed on node1' in each['problem']['headline']
+                             for each in self.alerts), 'the alert')
         guide.type('yes')
         guide.see('Nothing is being asked')
         self.assertEqual(len(node.jobs()), 2)

@@ -118,7 +118,7 @@ TEST(CountedOnce, AnOutageAndTheGuidesGapEndWithTheFirstSuccessOfAUser)
             meter.observe(*replay.value()->state());
         EXPECT_NEAR(double(meter.impact().longestGap.count()), double(truth.to - truth.from), 2000);
         const auto failed = double(site.users->failures());
-        EXPECT_NEAR(double(meter.impact().failedOfUsers), failed, failed / 10);
+        EXPECT_NEAR(double(meter.impact().failedOfUsers.value_or(-1)), failed, failed / 10);
     }
 }
 

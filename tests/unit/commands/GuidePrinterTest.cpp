@@ -22,7 +22,7 @@ TEST(GuidePrinter, EndsWithTheComparisonsThatCouldNotTell)
     GuidePrinter printer({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, {}, [] {});
     printer.happened({.kind = RolloutEvent::Kind::Completed, .utc = bench.cluster.clock.utc()});
     printed.seek(0);
-    EXPECT_THAT(printed.readAll().toStdString(), testing::HasSubstr("inconclusive: app1: Too few requests"));
+    EXPECT_THAT(printed.readAll().toStdString(), testing::HasSubstr("inconclusive: app1: ann@desk confirmed it"));
 }
 
 TEST(GuidePrinter, AnInterruptionSaysWhatIsLeftBehindAndHowToGoOn)

@@ -31,7 +31,9 @@ protected:
                   node.ssh = node.name;
               file.ssh.proxy = file.ssh.database = u"edge"_s;
           })
-    {}
+    {
+        bench.cluster.uploads = [](const auto &) { return Attempts{.worked = 6, .seconds = 0.3}; };
+    }
 
     const RolloutState &state() const { return bench.rollout->state(); }
     QString step() const { return state().current() ? state().current()->id : QString(); }
@@ -111,6 +113,20 @@ private:
         return {};
     }
 };
+
+TEST_F(GoAheadTest, DoesNotAnswerForUsersWhomNobodySaw)
+{
+    bench.cluster.uploads = {};
+    start();
+    go();
+    pass(10);
+    ASSERT_EQ(stop(), Stop::Question);
+    EXPECT_EQ(step(), u"app1.soak"_s);
+    EXPECT_EQ(evidenceOf(*run->stop(), *bench.rollout).value(u"why").toString(), u"question"_s);
+    ASSERT_TRUE(bench.rollout->confirm(u"app1.soak.no-worse"_s));
+    go();
+    EXPECT_EQ(step(), u"app2.soak"_s);
+}
 
 class GoAheadAlone : public GoAheadTest
 {

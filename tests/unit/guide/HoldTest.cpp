@@ -278,12 +278,22 @@ TEST_F(OnHold, WhatFailedBeforeIsNotBlamedOnTheChange)
     EXPECT_EQ(walk(), "");
 }
 
-TEST_F(OnHold, TooFewRequestsBlockNothing)
+TEST_F(OnHold, TooFewRequestsAreAQuestionAtTheEndOfTheSoak)
 {
-    start(plan(u"upgrade"_s));
-    EXPECT_EQ(walk(), "");
-    EXPECT_EQ(rollout->state().gates.at(u"app1.soak.no-worse"_s).evidence.english(),
-              u"Too few requests were seen to compare any activity."_s);
+    withheld = {GateKind::NoWorse};
+    start(plan(u"upgrade"_s), 10min);
+    ASSERT_TRUE(reach(u"app1.soak"_s));
+    for (int i = 0; i < 30; ++i)
+        turn();
+    EXPECT_FALSE(rollout->question());
+    EXPECT_FALSE(stallOf(*rollout, cluster.clock.utc()));
+    EXPECT_FALSE(run(100));
+    ASSERT_TRUE(rollout->question());
+    EXPECT_EQ(rollout->question()->gate.id, u"app1.soak.no-worse"_s);
+    EXPECT_TRUE(rollout->question()->result.isDoubtful) << "so nothing answers it automatically";
+    EXPECT_EQ(rollout->question()->result.evidence.english(), u"Too few requests were seen to compare any activity."_s);
+    withheld.clear();
+    ASSERT_TRUE(run());
     EXPECT_FALSE(rollout->state().gates.at(u"app1.soak.no-worse"_s).isProven);
     EXPECT_TRUE(reportHtml(rollout->state(), cluster.clock.utc()).contains(u">not proven<"));
     EXPECT_TRUE(reportHtml(rollout->state(), cluster.clock.utc()).contains(u"one comparison was inconclusive"));

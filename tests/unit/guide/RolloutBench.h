@@ -131,7 +131,8 @@ public:
             if (rollout->state().current() != step || each.passes() || withheld.contains(each.gate.kind) ||
                 each.isEntry != (state.phase == RolloutPhase::Entering))
                 continue;
-            if (each.gate.kind == GateKind::Confirmed)
+            if (each.gate.kind == GateKind::Confirmed ||
+                (each.gate.kind == GateKind::NoWorse && each.result.isForPerson))
                 std::ignore = rollout->confirm(each.gate.id);
             else if (each.gate.kind == GateKind::Proved)
                 std::ignore = rollout->prove(each.gate.id, outputFor(each.gate));

@@ -296,7 +296,7 @@ TEST_F(GuidePageTest, AnUpgradeWithoutUsersEndsInconclusive)
     ASSERT_TRUE(cluster.runTo());
     open();
     EXPECT_TRUE(summary().endsWith(u"At least one comparison was inconclusive.")) << summary().toStdString();
-    EXPECT_TRUE(shows(u"Too few requests were seen"_s));
+    EXPECT_TRUE(shows(u"confirmed it; it cannot be seen"_s));
 }
 
 TEST_F(GuidePageTest, ThePrimaryButtonStaysInSightAndInPlace)

@@ -16,7 +16,11 @@ using namespace Qt::StringLiterals;
 class GuideRunTest : public GuidePageTest
 {
 protected:
-    GuideRunTest() { cluster.isBuiltIn = true; }
+    GuideRunTest()
+    {
+        cluster.isBuiltIn = true;
+        cluster.addUsers();
+    }
 
     void runRestart()
     {

@@ -234,6 +234,7 @@ void runs(const MakeStage &make)
     guide.press(u"guideRun"_s);
     guide.stage().takeDialog(u"guide-go-ahead"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
+    guide.cluster.addUsers();
     guide.cluster.start();
     guide.cluster.giveGoAhead();
     guide.cluster.letRun(u"app2.start"_s);
