@@ -415,8 +415,6 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     if (name == "isHashed"_L1)
         return answer(std::ranges::any_of(
             m_request.keys, [this](const QString &key) { return isComparable(key, m_nodes.order.size() > 1); }));
-    if (name == "sourcePath"_L1)
-        return value(u"installPath"_s, sourceFor(node), 0);
     if (name == "peer"_L1) {
         const auto peer = std::find_if(m_nodes.order.begin(), m_nodes.order.end(),
                                        [&node](const QString &other) { return other != node; });

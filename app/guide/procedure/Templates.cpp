@@ -492,12 +492,12 @@ QStringList placeholdersIn(const QString &text)
 
 const QStringList &nodePlaceholders()
 {
-    static const QStringList names{u"node"_s,    u"host"_s,          u"ip"_s,           u"ipPattern"_s,
-                                   u"port"_s,    u"url"_s,           u"service"_s,      u"installPath"_s,
-                                   u"parent"_s,  u"install"_s,       u"lowPort"_s,      u"sourcePath"_s,
-                                   u"server"_s,  u"proxyName"_s,     u"upstream"_s,     u"upstreamPattern"_s,
-                                   u"compose"_s, u"composeFolder"_s, u"composeFiles"_s, u"composeProject"_s,
-                                   u"envFile"_s, u"siteFolder"_s,    u"filesFolder"_s};
+    static const QStringList names{
+        u"node"_s,       u"host"_s,          u"ip"_s,           u"ipPattern"_s,      u"port"_s,
+        u"url"_s,        u"service"_s,       u"installPath"_s,  u"parent"_s,         u"install"_s,
+        u"lowPort"_s,    u"server"_s,        u"proxyName"_s,    u"upstream"_s,       u"upstreamPattern"_s,
+        u"compose"_s,    u"composeFolder"_s, u"composeFiles"_s, u"composeProject"_s, u"envFile"_s,
+        u"siteFolder"_s, u"filesFolder"_s};
     return names;
 }
 

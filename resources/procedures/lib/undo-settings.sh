@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 names='{undoneSettings}'
-# undone OLD NOW: prints NOW with the named settings of OLD. Without names, or if NOW
-# is damaged, it prints OLD.
+# undone OLD NOW [REPAIRED]: prints NOW with the named settings of OLD, or without names,
+# with those that the repair changed. If NOW is damaged, it prints OLD.
 undone() {
-  [ -n "$names" ] || { cat "$1"; return; }
-  python3 -I - "$1" "$2" "$names" <<'END'
+  python3 -I - "$1" "$2" "$names" "${3:-}" <<'END'
 import json, sys
 def settings(path):
     sections = json.load(open(path, 'rb'))
@@ -16,11 +15,13 @@ def copy(path):
     sys.exit()
 try:
     now = settings(sys.argv[2])
+    repaired = {} if sys.argv[3] else settings(sys.argv[4])
 except (OSError, ValueError, AttributeError):
     copy(sys.argv[1])
 old, names = settings(sys.argv[1]), set(sys.argv[3].lower().split())
 changed = [p for p in {**old, **now} if old.get(p) != now.get(p)]
-named = [p for p in changed if names & {p[0].lower(), '.'.join(p).lower()}]
+named = [p for p in changed if names & {p[0].lower(), '.'.join(p).lower()}
+         or not names and old.get(p) != repaired.get(p)]
 if named == changed:
     copy(sys.argv[1])
 print('Other changes stay:', *('.'.join(p) for p in changed if p not in named), file=sys.stderr)

@@ -252,6 +252,22 @@ TEST_F(CommandsTest, ARollbackUndoesOnlyTheNamedSettingsOfTheFileInUse)
     EXPECT_EQ(undone(R"({"TeamSettings": {"SiteName": "mistyped)"), old);
 }
 
+TEST_F(CommandsTest, ARollbackUndoesOnlyWhatTheRepairChanged)
+{
+    install();
+    const QString file = u"opt/matter most/config/config.json"_s;
+    write(file, R"({"TeamSettings": {"SiteName": "odd", "MaxUsersPerTeam": 50}})");
+    write(u"mattermost-peer.json"_s, R"({"TeamSettings": {"SiteName": "usual", "MaxUsersPerTeam": 50}})");
+    m_request.procedure = u"config-repair"_s;
+    m_request.node = u"app2"_s;
+    const ProcedurePlan repair = plan();
+    run(repair.step(u"app2.stage-config"_s)->commands, u"app2"_s);
+    write(file, R"({"TeamSettings": {"SiteName": "usual", "MaxUsersPerTeam": 99}})");
+    run(repair.step(u"app2.apply-config"_s)->back.commands, u"app2"_s);
+    EXPECT_EQ(QJsonDocument::fromJson(content(file)).toJson(QJsonDocument::Compact),
+              R"({"TeamSettings":{"MaxUsersPerTeam":99,"SiteName":"odd"}})");
+}
+
 TEST_F(CommandsTest, ARollbackUndoesOnlyTheNamedSettingsInTheDatabase)
 {
     // SQLite stands in for PostgreSQL.

@@ -10,6 +10,6 @@ set -eu
 config_file=$(readlink -f "$config_file")
 trap 'rm -f "$config_file.part"' EXIT
 cp -pL "$before/config.json" "$config_file.part" # for its owner and mode
-undone "$before/config.json" "$config_file" >"$config_file.part"
+undone "$before/config.json" "$config_file" "$before/repaired.json" >"$config_file.part"
 cmp -s "$config_file.part" "$config_file" ||
   mv -T --backup=numbered "$config_file.part" "$config_file"
