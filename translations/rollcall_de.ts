@@ -9810,10 +9810,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Neue Version auf {nodes} bereitlegen, ohne sie zu installieren</translation>
     </message>
     <message>
-        <source>Put the old file back on {nodes}.</source>
-        <translation>Stellen Sie auf {nodes} die alte Datei wieder her.</translation>
-    </message>
-    <message>
         <source>Put {nodes} back into the proxy</source>
         <translation>{nodes} wieder in den Proxy aufnehmen</translation>
     </message>
@@ -9930,10 +9926,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Erledigt ist erst, was zu sehen war: Alle Server laufen mit {to}, sind gesund, werden von den anderen gesehen und sind für Benutzer erreichbar.</translation>
     </message>
     <message>
-        <source>To go back, restore the old file.</source>
-        <translation>Die alte Datei wird für ein Rollback gebraucht.</translation>
-    </message>
-    <message>
         <source>Upgrade to {to} while nobody uses Mattermost</source>
         <translation>Upgrade auf {to}, während niemand Mattermost benutzt</translation>
     </message>
@@ -9995,10 +9987,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>No output. Two files are in your home folder on each server. They may hold what users write.</source>
         <translation>Keine Ausgabe. In Ihrem Home-Verzeichnis liegen auf jedem Server zwei Dateien. Sie können enthalten, was Benutzer schreiben.</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and load it.</source>
-        <translation>Spielen Sie auf {nodes} die alte Datei zurück und laden Sie sie.</translation>
     </message>
     <message>
         <source>Stop the proxy.</source>
@@ -13976,10 +13964,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>Put the new file in place on {nodes}</source>
         <translation>Neue Datei auf {nodes} einspielen</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
-        <translation>Spielen Sie auf {nodes} die alte Datei zurück und starten Sie Mattermost dort neu. Benutzer sind währenddessen getrennt.</translation>
     </message>
     <message>
         <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
@@ -18817,10 +18801,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Zur alten Konfiguration zurückkehren und Mattermost auf {nodes} damit starten</translation>
     </message>
     <message>
-        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
-        <translation>Aktivieren Sie wieder die frühere Konfiguration. Das macht auch alle anderen Einstellungsänderungen seitdem rückgängig.</translation>
-    </message>
-    <message>
         <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
         <translation>Notieren Sie, welche Konfiguration aktiv ist. Solange kein Server läuft, führt der Weg zurück nur über die Datenbank.</translation>
     </message>
@@ -19960,10 +19940,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>PostgreSQL {pgTo} herunterladen und den Platz für eine Kopie prüfen</translation>
     </message>
     <message>
-        <source>Give other roles the rights that they have now.</source>
-        <translation>Anderen Rollen ihre bisherigen Rechte geben.</translation>
-    </message>
-    <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
         <translation>Zu PostgreSQL {pgFrom} zurückkehren</translation>
     </message>
@@ -20987,6 +20963,58 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>der Canary kann auf {nodes} nicht schreiben, weil die gelöschten Beiträge einer Person zu den 10.000 Nachrichten zählen, die Entry anzeigt</translation>
+    </message>
+    <message>
+        <source>With downtime</source>
+        <translation>Mit Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>It is unknown whether requests of users failed: nothing counted them.</source>
+        <translation>Ob Anfragen von Benutzern fehlschlugen, ist unbekannt: Sie wurden nirgends gezählt.</translation>
+    </message>
+    <message>
+        <source>The canary&apos;s test has failed on {node}: {why}</source>
+        <translation>Der Canary-Test ist auf {node} fehlgeschlagen: {why}</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare, but the canary has posted, uploaded and downloaded.</source>
+        <translation>Für einen Vergleich gab es zu wenige Anfragen, aber der Canary konnte schreiben, hochladen und herunterladen.</translation>
+    </message>
+    <message>
+        <source>The canary has not finished its test yet.</source>
+        <translation>Der Canary-Test ist noch nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Can users do their work on {nodes}? Try it there before you answer.</source>
+        <translation>Können Benutzer auf {nodes} arbeiten? Probieren Sie es dort aus, bevor Sie antworten.</translation>
+    </message>
+    <message>
+        <source>Can users post, upload and download on {nodes}? Try it there before you answer.</source>
+        <translation>Können Benutzer auf {nodes} schreiben, hochladen und herunterladen? Probieren Sie es dort aus, bevor Sie antworten.</translation>
+    </message>
+    <message>
+        <source>Carry over the current database&apos;s rights and settings.</source>
+        <translation>Rechte und Einstellungen der jetzigen Datenbank übernehmen.</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the database.</source>
+        <translation>Die alten Werte in der Datenbank wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the file.</source>
+        <translation>Die alten Werte in der Datei wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and load them.</source>
+        <translation>Auf {nodes} die alten Werte wiederherstellen und laden.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>Auf {nodes} die alten Werte wiederherstellen und Mattermost dort neu starten. Benutzer sind so lange ausgesperrt.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes}.</source>
+        <translation>Auf {nodes} die alten Werte wiederherstellen.</translation>
     </message>
 </context>
 <context>

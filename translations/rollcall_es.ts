@@ -10335,14 +10335,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>Preparar la nueva versión en {nodes}, sin instalarla</translation>
     </message>
     <message>
-        <source>Put the old file back on {nodes} and load it.</source>
-        <translation>Restaure el archivo anterior en {nodes} y cárguelo.</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes}.</source>
-        <translation>Restaure el archivo anterior en {nodes}.</translation>
-    </message>
-    <message>
         <source>Put {nodes} back into the proxy</source>
         <translation>Reincorporar {nodes} al proxy</translation>
     </message>
@@ -10465,10 +10457,6 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
     <message>
         <source>This is done only when Rollcall has seen it: every server on {to}, healthy, seen by the others, and reached by users.</source>
         <translation>Solo termina cuando Rollcall lo verifica: todos los servidores con {to}, en buen estado, visibles entre sí y accesibles para los usuarios.</translation>
-    </message>
-    <message>
-        <source>To go back, restore the old file.</source>
-        <translation>Para revertir, restaure el archivo anterior.</translation>
     </message>
     <message>
         <source>Upgrade to {to} while nobody uses Mattermost</source>
@@ -13976,10 +13964,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>Put the new file in place on {nodes}</source>
         <translation>Colocar el nuevo archivo en {nodes}</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
-        <translation>Restaure el archivo anterior en {nodes} y reinicie allí Mattermost. Mientras tanto, los usuarios quedan desconectados.</translation>
     </message>
     <message>
         <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
@@ -18817,10 +18801,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Volver a la configuración anterior e iniciar Mattermost en {nodes}</translation>
     </message>
     <message>
-        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
-        <translation>Vuelva a activar la configuración anterior. Esto deshace también cualquier otro cambio de ajustes hecho desde entonces.</translation>
-    </message>
-    <message>
         <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
         <translation>Anote qué configuración está activa. Mientras no haya ningún servidor en marcha, solo se puede volver atrás desde la base de datos.</translation>
     </message>
@@ -19960,10 +19940,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Obtener PostgreSQL {pgTo} y comprobar que hay espacio para una copia</translation>
     </message>
     <message>
-        <source>Give other roles the rights that they have now.</source>
-        <translation>Dar a los demás roles los permisos que tienen ahora.</translation>
-    </message>
-    <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
         <translation>Volver a PostgreSQL {pgFrom}</translation>
     </message>
@@ -20987,6 +20963,58 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>el canary no puede publicar en {nodes}, porque los mensajes eliminados de una persona cuentan entre los 10&#xa0;000 que muestra Entry</translation>
+    </message>
+    <message>
+        <source>With downtime</source>
+        <translation>Con interrupción del servicio</translation>
+    </message>
+    <message>
+        <source>It is unknown whether requests of users failed: nothing counted them.</source>
+        <translation>No se sabe si fallaron solicitudes de los usuarios: nada las contó.</translation>
+    </message>
+    <message>
+        <source>The canary&apos;s test has failed on {node}: {why}</source>
+        <translation>La prueba del canary ha fallado en {node}: {why}</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare, but the canary has posted, uploaded and downloaded.</source>
+        <translation>Hubo muy pocas solicitudes para comparar, pero el canary ha publicado, subido y descargado.</translation>
+    </message>
+    <message>
+        <source>The canary has not finished its test yet.</source>
+        <translation>El canary aún no ha terminado su prueba.</translation>
+    </message>
+    <message>
+        <source>Can users do their work on {nodes}? Try it there before you answer.</source>
+        <translation>¿Pueden trabajar los usuarios en {nodes}? Pruébelo allí antes de responder.</translation>
+    </message>
+    <message>
+        <source>Can users post, upload and download on {nodes}? Try it there before you answer.</source>
+        <translation>¿Pueden los usuarios publicar, subir y descargar archivos en {nodes}? Pruébelo allí antes de responder.</translation>
+    </message>
+    <message>
+        <source>Carry over the current database&apos;s rights and settings.</source>
+        <translation>Trasladar los permisos y ajustes de la base de datos actual.</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the database.</source>
+        <translation>Restablecer los valores anteriores en la base de datos.</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the file.</source>
+        <translation>Restablecer los valores anteriores en el archivo.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and load them.</source>
+        <translation>Restablecer los valores anteriores en {nodes} y cargarlos.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>Restablecer los valores anteriores en {nodes} y reiniciar allí Mattermost. Mientras tanto, los usuarios quedan sin servicio.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes}.</source>
+        <translation>Restablecer los valores anteriores en {nodes}.</translation>
     </message>
 </context>
 <context>

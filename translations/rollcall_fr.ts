@@ -10335,14 +10335,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>Déposer la nouvelle version sur {nodes}, sans l’installer</translation>
     </message>
     <message>
-        <source>Put the old file back on {nodes} and load it.</source>
-        <translation>Restaurez l’ancien fichier sur {nodes} et chargez-le.</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes}.</source>
-        <translation>Restaurez l’ancien fichier sur {nodes}.</translation>
-    </message>
-    <message>
         <source>Put {nodes} back into the proxy</source>
         <translation>Remettre {nodes} dans le proxy</translation>
     </message>
@@ -10465,10 +10457,6 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
     <message>
         <source>This is done only when Rollcall has seen it: every server on {to}, healthy, seen by the others, and reached by users.</source>
         <translation>Ce n’est terminé qu’une fois constaté par Rollcall&#xa0;: chaque serveur est en {to}, sain, vu des autres, et reçoit des utilisateurs.</translation>
-    </message>
-    <message>
-        <source>To go back, restore the old file.</source>
-        <translation>Pour revenir en arrière, restaurez l’ancien fichier.</translation>
     </message>
     <message>
         <source>Upgrade to {to} while nobody uses Mattermost</source>
@@ -13976,10 +13964,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>Put the new file in place on {nodes}</source>
         <translation>Mettre en place le nouveau fichier sur {nodes}</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
-        <translation>Restaurez l’ancien fichier sur {nodes} et redémarrez-y Mattermost. Les utilisateurs sont déconnectés pendant ce temps.</translation>
     </message>
     <message>
         <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
@@ -18817,10 +18801,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Revenir à l’ancienne configuration et démarrer Mattermost sur {nodes}</translation>
     </message>
     <message>
-        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
-        <translation>Réactivez la configuration précédente. Cela annule aussi toute autre modification des paramètres faite depuis.</translation>
-    </message>
-    <message>
         <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
         <translation>Notez quelle configuration est active. Tant qu’aucun serveur ne tourne, le retour en arrière passe forcément par la base de données.</translation>
     </message>
@@ -19960,10 +19940,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Obtenir PostgreSQL {pgTo} et vérifier la place pour une copie</translation>
     </message>
     <message>
-        <source>Give other roles the rights that they have now.</source>
-        <translation>Donner aux autres rôles leurs droits actuels.</translation>
-    </message>
-    <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
         <translation>Revenir à PostgreSQL {pgFrom}</translation>
     </message>
@@ -20987,6 +20963,58 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>le canari ne peut pas publier sur {nodes}, car les messages supprimés d’une personne comptent parmi les 10&#xa0;000 qu’affiche Entry</translation>
+    </message>
+    <message>
+        <source>With downtime</source>
+        <translation>Avec interruption de service</translation>
+    </message>
+    <message>
+        <source>It is unknown whether requests of users failed: nothing counted them.</source>
+        <translation>On ignore si des requêtes d’utilisateurs ont échoué : rien ne les a comptées.</translation>
+    </message>
+    <message>
+        <source>The canary&apos;s test has failed on {node}: {why}</source>
+        <translation>Le test du canari a échoué sur {node} : {why}</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare, but the canary has posted, uploaded and downloaded.</source>
+        <translation>Trop peu de requêtes pour comparer, mais le canari a pu publier, envoyer et télécharger.</translation>
+    </message>
+    <message>
+        <source>The canary has not finished its test yet.</source>
+        <translation>Le canari n’a pas encore terminé son test.</translation>
+    </message>
+    <message>
+        <source>Can users do their work on {nodes}? Try it there before you answer.</source>
+        <translation>Les utilisateurs peuvent-ils travailler sur {nodes} ? Faites l’essai avant de répondre.</translation>
+    </message>
+    <message>
+        <source>Can users post, upload and download on {nodes}? Try it there before you answer.</source>
+        <translation>Les utilisateurs peuvent-ils publier, envoyer et télécharger des fichiers sur {nodes} ? Faites l’essai avant de répondre.</translation>
+    </message>
+    <message>
+        <source>Carry over the current database&apos;s rights and settings.</source>
+        <translation>Reprendre les droits et les réglages de la base de données actuelle.</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the database.</source>
+        <translation>Rétablir les anciennes valeurs dans la base de données.</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the file.</source>
+        <translation>Rétablir les anciennes valeurs dans le fichier.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and load them.</source>
+        <translation>Rétablir les anciennes valeurs sur {nodes} et les charger.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>Rétablir les anciennes valeurs sur {nodes} et y redémarrer Mattermost. Les utilisateurs sont coupés pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes}.</source>
+        <translation>Rétablir les anciennes valeurs sur {nodes}.</translation>
     </message>
 </context>
 <context>

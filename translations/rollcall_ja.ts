@@ -10156,14 +10156,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>{nodes}に新バージョンを配置（インストールなし）</translation>
     </message>
     <message>
-        <source>Put the old file back on {nodes} and load it.</source>
-        <translation>{nodes}のファイルを元に戻して読み込みます。</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes}.</source>
-        <translation>{nodes}のファイルを元に戻します。</translation>
-    </message>
-    <message>
         <source>Put {nodes} back into the proxy</source>
         <translation>{nodes}をプロキシに再組み込み</translation>
     </message>
@@ -10286,10 +10278,6 @@ No fresh row: clustering is off, or it uses another database; an address that th
     <message>
         <source>This is done only when Rollcall has seen it: every server on {to}, healthy, seen by the others, and reached by users.</source>
         <translation>全サーバーが{to}で正常に稼働し、互いを認識し、ユーザーから到達できることをRollcallが検証して初めて完了となります。</translation>
-    </message>
-    <message>
-        <source>To go back, restore the old file.</source>
-        <translation>切り戻すには、元のファイルを復元します。</translation>
     </message>
     <message>
         <source>Upgrade to {to} while nobody uses Mattermost</source>
@@ -13780,10 +13768,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>Put the new file in place on {nodes}</source>
         <translation>{nodes}に新しいファイルを配置</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
-        <translation>{nodes}のファイルを元に戻し、Mattermostを再起動します。その間、ユーザーの接続は切断されます。</translation>
     </message>
     <message>
         <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
@@ -18598,10 +18582,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>元の設定に戻し、{nodes}のMattermostを起動する</translation>
     </message>
     <message>
-        <source>Make the earlier configuration the active one. This also undoes any other change of settings since then.</source>
-        <translation>以前の設定を有効に戻します。それ以降に行った他の設定変更も取り消されます。</translation>
-    </message>
-    <message>
         <source>Note which configuration is active. While no server runs, the only way back is through the database.</source>
         <translation>有効な設定を記録します。サーバーが停止している間は、データベースからしか元に戻せません。</translation>
     </message>
@@ -19736,10 +19716,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>PostgreSQL {pgTo} を取得し、コピー用の空き容量を確認</translation>
     </message>
     <message>
-        <source>Give other roles the rights that they have now.</source>
-        <translation>他のロールに現在と同じ権限を付与します。</translation>
-    </message>
-    <message>
         <source>Go back to PostgreSQL {pgFrom}</source>
         <translation>PostgreSQL {pgFrom} に戻す</translation>
     </message>
@@ -20752,6 +20728,58 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>the canary cannot post on {nodes}, because a person&apos;s deleted posts count towards the 10,000 messages that Entry shows</source>
         <translation>一般ユーザーの削除済みの投稿はEntryで表示できる10,000件に数えられるため、{nodes}ではカナリアが投稿できません</translation>
+    </message>
+    <message>
+        <source>With downtime</source>
+        <translation>ダウンタイムあり</translation>
+    </message>
+    <message>
+        <source>It is unknown whether requests of users failed: nothing counted them.</source>
+        <translation>ユーザーのリクエストは集計されていないため、失敗したかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>The canary&apos;s test has failed on {node}: {why}</source>
+        <translation>{node}でカナリアのテストが失敗しました: {why}</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare, but the canary has posted, uploaded and downloaded.</source>
+        <translation>比較できるほどのリクエストはありませんでしたが、カナリアは投稿、アップロード、ダウンロードに成功しました。</translation>
+    </message>
+    <message>
+        <source>The canary has not finished its test yet.</source>
+        <translation>カナリアのテストはまだ終わっていません。</translation>
+    </message>
+    <message>
+        <source>Can users do their work on {nodes}? Try it there before you answer.</source>
+        <translation>ユーザーは{nodes}で作業できますか？回答する前に実際に試してください。</translation>
+    </message>
+    <message>
+        <source>Can users post, upload and download on {nodes}? Try it there before you answer.</source>
+        <translation>ユーザーは{nodes}で投稿、アップロード、ダウンロードができますか？回答する前に実際に試してください。</translation>
+    </message>
+    <message>
+        <source>Carry over the current database&apos;s rights and settings.</source>
+        <translation>現在のデータベースの権限と設定を引き継ぎます。</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the database.</source>
+        <translation>データベース内の値を以前の値に戻します。</translation>
+    </message>
+    <message>
+        <source>Set the old values again in the file.</source>
+        <translation>ファイル内の値を以前の値に戻します。</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and load them.</source>
+        <translation>{nodes}で以前の値に戻し、読み込みます。</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>{nodes}で以前の値に戻し、Mattermostを再起動します。その間、ユーザーは利用できません。</translation>
+    </message>
+    <message>
+        <source>Set the old values again on {nodes}.</source>
+        <translation>{nodes}で以前の値に戻します。</translation>
     </message>
 </context>
 <context>

@@ -6,7 +6,7 @@
 set -eu
 . ./work.sh
 . ./undo-settings.sh
-# shellcheck source=../../lib/query.postgres.sh
+# shellcheck source=query.postgres.sh
 . './query.{driver}.sh'
 id=$(grep -xE '[a-z0-9]+' config-before.id)
 query "SELECT Value FROM Configurations WHERE Id = '$id'" >"$work/old"
