@@ -53,6 +53,12 @@ QString lengthOf(const Incident &incident, qint64 seconds)
            (felt > 0 && text(felt) != text(seconds) ? u" Users were affected for %1."_s.arg(text(felt)) : QString());
 }
 
+/// That news is about the whole incident. The problem of the moment may be one stage of it, on the first node to fail.
+bool beginsToComeAndGo(const Incident &said, const Incident &incident)
+{
+    return incident.isFlapping && !said.isFlapping && incident.problem.contains(u"id");
+}
+
 /// A finding takes two attempts, but users have waited since the first.
 QDateTime firstSignOf(const ClusterState &state, const Finding &finding)
 {
@@ -196,7 +202,7 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
             tell(m_told.emplace_back(), incident, problem, now);
         else if (problem &&
                  (told->isUnverified || told->isNewToReceiver || isUpdateDue(*told, incident, *problem, now)))
-            tell(*told, incident, problem, now);
+            tell(*told, incident, beginsToComeAndGo(told->said, incident) ? nullptr : problem, now);
     }
     if (m_least <= Severity::Warning)
         takeStep(step);

@@ -227,22 +227,29 @@ void IncidentTrack::takeLead(const ClusterState &state, const Finding &lead)
                            lead.severity > incident.severity ||
                            (isOfFailedRequests(incident.code) &&
                             !PartSubject::of(incident.code, incident.evidence).type && PartSubject::of(lead).type);
-    if (!isSame && !tellsMore && (lead.severity < incident.severity || now - m_ledAt < 2 * usualCalmOf(*state.file)))
+    // A node that came and went, and has now stayed up, keeps the incident open only by its restarts.
+    const bool isAftermath = incident.isFlapping && entryOf(lead.code).stageOf == StageOf::Process && !tellsMore &&
+                             lead.severity < incident.severity && now - m_ledAt >= calmOf(*state.file);
+    const bool endsAftermath = incident.isFlapping && entryOf(incident.code).stageOf == StageOf::Process &&
+                               entryOf(incident.code).severity < lead.severity;
+    if (!isSame && !tellsMore && !isAftermath &&
+        (lead.severity < incident.severity || now - m_ledAt < 2 * usualCalmOf(*state.file)))
         return noteEffect(state, lead);
     if (const auto former = isSame ? std::nullopt : findingOf(*state.file, incident)) {
         noteEffect(state, *former);
         if (incident.effects.back().code == incident.code)
             incident.effects.back().first = incident.first;
     }
-    if (isSame && m_seenAt - m_ledAt > state.file->interval.count() && m_ledAt > 0 && incident.isOngoing() &&
-        !isOfFailedRequests(lead.code))
+    if ((isSame || endsAftermath) && !isAftermath && m_seenAt - m_ledAt > state.file->interval.count() && m_ledAt > 0 &&
+        incident.isOngoing() && !isOfFailedRequests(lead.code))
         noteReturn(state); // a milder stage has bridged the time
     const QStringList before = incident.targets;
     describe(incident, state, lead);
     if (isSame && entryOf(lead.code).scope == Scope::Node && !isShared(lead.code) &&
         std::ranges::any_of(incident.targets, [&before](const QString &each) { return !before.contains(each); }))
         incident.outgrowAcknowledgement(); // it was for another node
-    m_ledAt = now;
+    if (!isAftermath)
+        m_ledAt = now;
 }
 
 void IncidentTrack::noteReturn(const ClusterState &state)

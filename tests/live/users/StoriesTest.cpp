@@ -103,6 +103,27 @@ TEST(OneIncident, AnUnstableNodeIsGroupedAlikeInAlertsAndHistory)
     EXPECT_EQ(site.incidents().size(), QString::fromStdString(eventsOf(site)).count(u"opened"));
 }
 
+TEST(OneIncident, NodesThatKeepStoppingAreAllNamedAndThenOnlyRestarted)
+{
+    UsedSite site(UsedSite::Small, 1, [](QJsonObject &file) { file[u"interval"] = u"3s"_s; });
+    for (int i = 0; i < 5; ++i) {
+        site.suffer(u"node-crash:all"_s, 8s);
+        site.run(12s);
+    }
+    site.run(3min);
+    SCOPED_TRACE(site.transcript());
+    ASSERT_EQ(eventsOf(site), "opened changed");
+    EXPECT_EQ(site.alerts.last()[u"problem"][u"nodes"], site.alerts.first()[u"problem"][u"nodes"]);
+    ASSERT_EQ(site.incidents().size(), 1);
+    EXPECT_EQ(site.incidents().first().value(u"code"), u"node.restarting"_s);
+
+    site.suffer(u"node-crash:all"_s, 8s);
+    site.run(12s);
+    EXPECT_EQ(site.incidents().first().value(u"code"), u"node.unreachable"_s);
+    site.runUntilCalm();
+    EXPECT_EQ(eventsOf(site), "opened changed resolved") << site.transcript();
+}
+
 /// Without the token, nothing but the counters shows that logins fail.
 void removeToken(QJsonObject &file)
 {
