@@ -37,6 +37,28 @@ bool isOfSameProblem(const QJsonValue &one, const QJsonValue &other)
     return one["problem"_L1]["id"_L1] == other["problem"_L1]["id"_L1];
 }
 
+/// The oldest message that a later one outdates, and with an opening also its end, last first. So the receiver still
+/// learns what is open, and the end of what it knows. The very first may be on its way, and goes only as a last resort.
+QList<qsizetype> placesToDrop(const QJsonArray &waiting)
+{
+    for (qsizetype place = 1; place < waiting.size(); ++place) {
+        const QJsonValue alert = waiting[place];
+        if (alert["event"_L1] == "resolved"_L1)
+            continue;
+        QList<qsizetype> course{place};
+        for (qsizetype later = place + 1; later < waiting.size(); ++later) {
+            if (!isOfSameProblem(alert, waiting[later]))
+                continue;
+            if (alert["event"_L1] == "changed"_L1)
+                return {place};
+            course.prepend(later);
+            if (waiting[later]["event"_L1] == "resolved"_L1)
+                return course;
+        }
+    }
+    return {0};
+}
+
 } // namespace
 
 bool AlertQueue::Unconfirmed::isResting() const
@@ -77,8 +99,10 @@ void AlertQueue::storeIn(QJsonObject &stored) const
 void AlertQueue::add(const QJsonObject &alert)
 {
     m_waiting.append(alert);
-    while (m_waiting.size() > MostQueued)
-        m_givenUp += m_waiting.takeAt(0)["dropped"_L1].toInt() + 1;
+    while (m_waiting.size() > MostQueued) {
+        for (const qsizetype place : placesToDrop(m_waiting))
+            m_givenUp += m_waiting.takeAt(place)["dropped"_L1].toInt() + 1;
+    }
 }
 
 QJsonObject AlertQueue::next() const

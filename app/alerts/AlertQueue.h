@@ -12,7 +12,7 @@ namespace rollcall {
 class AlertQueue
 {
 public:
-    /// Beyond this, the oldest are dropped, and the next message says how many.
+    /// Beyond this, the oldest that are outdated are dropped, and the next message says how many.
     static constexpr qsizetype MostQueued = 200;
 
     /// `stored` is from storeIn(), or empty.
