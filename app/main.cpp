@@ -3,6 +3,7 @@
 #include "Application.h"
 #include "base/OwnLog.h"
 #include "commands/Command.h"
+#include "commands/OutputQueue.h"
 #include "platform/CrashReport.h"
 #include "platform/Exit.h"
 #include "platform/ProcessPrivacy.h"
@@ -38,6 +39,8 @@ int main(int argc, char **argv)
     case Invocation::Kind::Command:
         return finishExit(runCommand(argc, argv, invocation.value()));
     case Invocation::Kind::Window:
+        // A stopped terminal must not hold up the window's alerts either.
+        ownlog::printWith([queue = errors.startQueue()](const QByteArray &line) { queue->add(line); });
         return finishExit(Application::run(argc, argv, invocation.value()));
     }
     Q_UNREACHABLE();
