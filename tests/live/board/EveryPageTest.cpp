@@ -102,7 +102,7 @@ TEST_P(EveryPage, OpensInABundleAndARecording)
 
     const QString recording = scratch.filePath(u"night.recording"_s);
     {
-        VirtualCommand watch(demo, {u"watch"_s, u"--record"_s, recording});
+        VirtualCommand watch(demo, {u"watch"_s, u"--no-keep"_s, u"--record"_s, recording});
         ASSERT_TRUE(watch.runUntil([&watch] { return watch.waited() > 3s; }));
     }
     recordings.open(recording, &window());

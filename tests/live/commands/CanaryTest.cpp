@@ -217,7 +217,7 @@ TEST(LiveCanary, ThroughARealProxy)
 TEST(LiveCanary, WatchSaysWhenMessagesStopAndComeBack)
 {
     VirtualDemo demo({}, {.nodes = 2, .canary = true});
-    VirtualCommand watch(demo, {u"watch"_s, u"--json"_s});
+    VirtualCommand watch(demo, {u"watch"_s, u"--no-keep"_s, u"--json"_s});
     ASSERT_TRUE(watch.runUntil([&] { return !watch.lines().isEmpty(); }));
     ASSERT_TRUE(demo.cluster.injectAll({u"delivery-lost:node2"_s}).ok());
     ASSERT_TRUE(watch.runUntil([&] { return watch.out.contains("\"delivery.failed\""); }, 45s))

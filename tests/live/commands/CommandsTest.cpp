@@ -269,7 +269,7 @@ TEST(Watch, EndsWhenItsReaderHasGone)
     QProcess watch;
     // QProcess reads to the end of its life: this one needs a reader that goes away.
     watch.setChildProcessModifier([&pipe] { ::dup2(pipe[1], STDOUT_FILENO); });
-    watch.start(Program::path(), {u"watch"_s, demo.file()});
+    watch.start(Program::path(), {u"watch"_s, demo.file(), u"--no-keep"_s});
     ASSERT_TRUE(waitUntil([&] { return watch.state() == QProcess::Running; }));
     ::close(pipe[1]);
     ASSERT_EQ(fcntl(pipe[0], F_SETFL, O_NONBLOCK), 0);
@@ -285,7 +285,8 @@ TEST(Watch, EndsWhenItsReaderHasGone)
     demo.say("fault clock-skew");
     ASSERT_TRUE(waitUntil([&] { return watch.state() == QProcess::NotRunning; }));
     EXPECT_EQ(watch.exitStatus(), QProcess::NormalExit);
-    EXPECT_LE(watch.exitCode(), 1);
+    EXPECT_EQ(watch.exitCode(), 3);
+    EXPECT_THAT(watch.readAllStandardError().toStdString(), testing::HasSubstr("standard output was closed"));
 }
 
 TEST(Demo, PrintsItsFileServesAndLeavesNothingBehind)

@@ -42,12 +42,14 @@ TEST(NoRoom, EachOutputKeepsTheOldFileAndFails)
             {{u"bundle"_s, demo.file(), u"-o"_s}, u"old.zip"_s, 2}};
         for (const auto &[arguments, name, status] : outputs) {
             SCOPED_TRACE(name.toStdString());
-            ASSERT_TRUE(saveFile(disk.filePath(name), "old").ok());
+            Program(arguments + QStringList{disk.filePath(name)}).status();
+            const QByteArray old = bytesOnDisk(disk.filePath(name));
+            ASSERT_FALSE(old.isEmpty());
             disk.fill();
             Program program(arguments + QStringList{disk.filePath(name)});
             EXPECT_EQ(program.status(), status);
             EXPECT_THAT(program.errors.toStdString(), testing::HasSubstr("No space left"));
-            EXPECT_EQ(bytesOnDisk(disk.filePath(name)), "old");
+            EXPECT_EQ(bytesOnDisk(disk.filePath(name)), old);
             disk.makeRoom();
         }
         EXPECT_EQ(QDir(disk.path()).entryList({u".r*"_s}, QDir::AllEntries | QDir::Hidden), QStringList());
@@ -59,13 +61,14 @@ TEST(NoRoom, TheStatusPageStaysAndIsWrittenLater)
     SmallDisk::run([](const SmallDisk &disk) {
         DemoProgram demo({u"--nodes"_s, u"1"_s});
         const QString page = disk.filePath(u"status.html"_s);
-        ASSERT_TRUE(saveFile(page, "old").ok());
+        const QByteArray old = bytesOnDisk(dataPath(u"outputs/status.html"_s));
+        ASSERT_TRUE(saveFile(page, old).ok());
         disk.fill(4096);
         Program watch({u"watch"_s, demo.file(), u"--page"_s, page});
         ASSERT_TRUE(waitUntil([&] { return watch.errors.contains("No space left"); }));
-        EXPECT_EQ(bytesOnDisk(page), "old");
+        EXPECT_EQ(bytesOnDisk(page), old);
         disk.makeRoom();
-        EXPECT_TRUE(waitUntil([&] { return bytesOnDisk(page).contains("</html>"); }));
+        EXPECT_TRUE(waitUntil([&] { return bytesOnDisk(page) != old; }));
     });
 }
 

@@ -56,7 +56,13 @@ public:
                          [this] { out += process.readAllStandardOutput(); });
         QObject::connect(&process, &QProcess::readyReadStandardError, &process,
                          [this] { errors += process.readAllStandardError(); });
-        const QStringList all = launcher + QStringList{path()} + arguments;
+        QStringList all = launcher + QStringList{path()} + arguments;
+        // The tests of a program share a home, where a watch would continue the history of the test before.
+        const bool hasOwnData = std::ranges::any_of(environment, [](const QString &each) {
+            return each.startsWith(u"HOME=") || each.startsWith(u"XDG_DATA_HOME=");
+        });
+        if (arguments.value(0) == u"watch" && !arguments.contains(u"--keep") && !hasOwnData)
+            all << QStringLiteral("--no-keep");
         process.start(all.front(), all.mid(1));
     }
     ~Program()

@@ -206,7 +206,8 @@ TEST_F(Recorder, TakesTheHistoryFromASuspendedWindowAndStoresAnswersOnce)
         });
     };
     {
-        Program earlier({u"watch"_s, itsFile, u"--trust"_s, u"--record"_s, recording}, homeOf(u"there"_s));
+        Program earlier({u"watch"_s, itsFile, u"--no-keep"_s, u"--trust"_s, u"--record"_s, recording},
+                        homeOf(u"there"_s));
         ASSERT_TRUE(waitUntil([&] { return earlier.out.contains("healthy"); }));
     }
     Program window({itsFile}, homeOf(u"there"_s) << u"QT_QPA_PLATFORM=offscreen"_s);

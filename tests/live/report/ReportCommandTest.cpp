@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "live/commands/Program.h"
+#include "support/SmallDisk.h"
 
 #include <QDir>
 #include <gmock/gmock.h>
@@ -69,8 +70,7 @@ TEST_F(ReportCommand, AnOutageReachesTheStatusPageAndTheSummary)
 {
     DemoProgram demo;
     const QString file = demo.file();
-    Program watch({u"watch"_s, file, u"--trust"_s, u"--keep"_s, u"--page"_s, output},
-                  {u"XDG_DATA_HOME="_s + folder.path()});
+    Program watch({u"watch"_s, file, u"--trust"_s, u"--page"_s, output}, {u"XDG_DATA_HOME="_s + folder.path()});
     const auto shows = [this](const char *text) {
         return waitUntil([&] { return written().find(text) != std::string::npos; });
     };
@@ -90,6 +90,35 @@ TEST_F(ReportCommand, AnOutageReachesTheStatusPageAndTheSummary)
 
     Program refused({u"watch"_s, file, u"--page"_s, file});
     EXPECT_EQ(refused.status(), 3) << "it would replace the cluster file";
+}
+
+TEST_F(ReportCommand, HasNoHistoryOfAWatchThatKeptNone)
+{
+    DemoProgram demo({u"--nodes"_s, u"1"_s});
+    const QString file = demo.file();
+    for (const QStringList &arguments : {QStringList{file, u"--no-keep"_s}, QStringList{u"--demo"_s}}) {
+        Program watch(QStringList{u"watch"_s} + arguments, {u"XDG_DATA_HOME="_s + folder.path()});
+        ASSERT_TRUE(waitUntil([&] { return !watch.lines().isEmpty(); }));
+    }
+    EXPECT_FALSE(QFile::exists(folder.filePath(u"rollcall/rollcall/history"_s)));
+}
+
+TEST_F(ReportCommand, ReadsAHistoryOnAReadOnlyDisk)
+{
+    rollcall::SmallDisk::run([this](const rollcall::SmallDisk &disk) {
+        const QDir released(dataPath(u"released/0.6.0/stored"_s));
+        const QString root = disk.filePath(u"rollcall/rollcall"_s);
+        ASSERT_TRUE(QDir().mkpath(root));
+        ASSERT_EQ(QProcess::execute(u"cp"_s, {u"-r"_s, released.filePath(u"history"_s), root}), 0);
+        ASSERT_EQ(QProcess::execute(u"mount"_s, {u"-o"_s, u"remount,bind,ro"_s, disk.path()}), 0);
+        const QString file = released.filePath(u"production.json"_s);
+        for (const QStringList &arguments :
+             {QStringList{u"report"_s, file, u"-o"_s, output}, QStringList{u"history"_s, file, u"--json"_s}}) {
+            Program program(arguments, {u"XDG_DATA_HOME="_s + disk.path()});
+            EXPECT_EQ(program.status(), 0) << program.errors.toStdString();
+        }
+        EXPECT_THAT(written(), HasSubstr("its stored history"));
+    });
 }
 
 TEST_F(ReportCommand, SaysWhyItWritesNothing)

@@ -98,8 +98,8 @@ TEST(CountedOnce, AnOutageAndTheGuidesGapEndWithTheFirstSuccessOfAUser)
         UsedSite site(UsedSite::Busy, 1, UsedSite::withAccessLog);
         const QString recording = site.path() + u".recording"_s;
         {
-            const VirtualCommand watch(site, site.http,
-                                       {u"watch"_s, site.path(), u"--trust"_s, u"--record"_s, recording});
+            const VirtualCommand watch(
+                site, site.http, {u"watch"_s, site.path(), u"--no-keep"_s, u"--trust"_s, u"--record"_s, recording});
             site.run(40s);
             site.suffer(u"proxy-502"_s, length);
             site.run(1min);
@@ -177,7 +177,8 @@ TEST(CountedOnce, TheWorstRateIsThatOfTheActivityThatFailed)
 /// The built-in cluster with its own load, under a watch with these options.
 struct LoadedDemo : VirtualDemo
 {
-    explicit LoadedDemo(const QString &option) : VirtualDemo({}), watch(*this, {u"watch"_s, option, output()})
+    explicit LoadedDemo(const QString &option)
+        : VirtualDemo({}), watch(*this, {u"watch"_s, u"--no-keep"_s, option, output()})
     {
         run(40s);
     }
