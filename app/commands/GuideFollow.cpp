@@ -7,8 +7,6 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
-#include "guide/soak/Aside.h"
-#include "guide/soak/Hold.h"
 #include "platform/Streams.h"
 
 #include <QFile>
@@ -303,40 +301,6 @@ bool GuideFollow::hasStopped() const
     return m_isLeft || (goAhead() && goAhead()->stop() && goAhead()->stop()->kind != RunStop::Kind::Halted);
 }
 
-bool GuideFollow::awaitsWordOnUsers() const
-{
-    const GateStatus *question = m_rollout ? m_rollout->question() : nullptr;
-    return m_isDeserted && question && question->gate.kind == GateKind::NoWorse;
-}
-
-void GuideFollow::endIfDeserted()
-{
-    if (awaitsWordOnUsers() && !m_isFinished && !m_asked) { // users may still come, and answer it
-        m_unprovenSince = m_unprovenSince.value_or(m_clock.now());
-        if (m_clock.now() - *m_unprovenSince < std::chrono::seconds(30))
-            return;
-        m_printer->interrupted();
-        return fail({u"run.unproven"_s, u"it is unknown whether the change works for users, and nobody answers"_s});
-    }
-    m_unprovenSince.reset();
-    const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
-    if (!m_isDeserted || !stop || m_isFinished || m_asked || m_rollout->state().isOver())
-        return;
-    const qint64 seconds = stop->since.secsTo(m_clock.utc());
-    const bool isDraining = stop->kind == RunStop::Kind::Held && soak::setsAside(*m_rollout->state().current());
-    const bool needsAnswer = stop->kind == RunStop::Kind::AsksAgain || (stop->isPersonsTurn() && m_rollout->question());
-    if (stop->lasts() ? isDraining && seconds < 300 : !needsAnswer || seconds < 30)
-        return;
-    // A backup leaves nothing to protect, and its lock would keep the next night's from running.
-    if (m_rollout->state().plan->kind().isBackup() && !m_rollout->state().openRun())
-        m_session->unlock();
-    if (m_session->isUnlocking())
-        return;
-    m_printer->interrupted();
-    fail({u"run.stopped"_s, m_flooded ? u"the run needs a person, and standard input only repeats one line"_s
-                                      : u"the run needs a person, and standard input has ended"_s});
-}
-
 void GuideFollow::conclude()
 {
     const RolloutState &state = m_rollout->state();
@@ -447,19 +411,6 @@ void GuideFollow::follow()
     } while (m_options.confirmsManual && confirmManual());
     conclude();
     endIfDeserted();
-}
-
-bool GuideFollow::confirmManual()
-{
-    const GateStatus *question = m_rollout->question();
-    if (!question || question->result.isDoubtful ||
-        (question->gate.kind == GateKind::Confirmed && !soak::holdOf(m_rollout->state()).isEmpty()) ||
-        m_rollout->state().isPaused || m_pasted || m_rollout->isRejected(question->gate.id))
-        return false;
-    const QString gate = question->gate.id;
-    const Result<void> confirmed = m_rollout->confirm(gate);
-    report(confirmed);
-    return confirmed && (!m_rollout->question() || m_rollout->question()->gate.id != gate);
 }
 
 void GuideFollow::answerYes()
