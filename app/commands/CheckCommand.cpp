@@ -42,7 +42,7 @@ static QMap<QString, bool> failuresAtProxy(const ClusterState &state)
 
 OptionRows CheckCommand::options()
 {
-    return clusterOptions({{"logs"_L1, {}, "ask for access to the logs, and wait one more timeout for them"_L1},
+    return clusterOptions({{"logs"_L1, {}, "ask for access to the logs, add the proxy's, and wait one more timeout"_L1},
                            {"no-logs"_L1, {}, "read only the logs of nodes that are in trouble"_L1}});
 }
 
@@ -105,8 +105,9 @@ bool CheckCommand::inspect()
         left = std::min(left, std::chrono::duration_cast<Milliseconds>(m_deadline - now) - Margin);
     if (left <= Milliseconds::zero())
         return false;
+    // One user's oversized upload is an error in the proxy's log, and should not make every check warn for an hour.
     if (m_wish.awaitsLogs || (m_wish.readsLogs && watch.file().rules->investigate))
-        watch.logs().readAll();
+        watch.logs().readAll(m_wish.awaitsLogs);
     m_engine->limit().startAt(now + left);
     for (Inspector *inspector : watch.findChildren<Inspector *>()) {
         if (!inspector->lookOnce())

@@ -90,12 +90,13 @@ LogTails::LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell
     connect(&watch, &Watch::stateChanged, this, &LogTails::follow);
 }
 
-void LogTails::readAll()
+void LogTails::readAll(bool withProxy)
 {
     QStringList all;
     for (const Node &node : m_watch.file().nodes)
         all.append(node.name);
     m_wasAskedForAll = true;
+    m_wasAskedForProxy |= withProxy;
     m_isJudgedAnew |= lacksIndex();
     want(all);
 }
@@ -131,7 +132,7 @@ bool LogTails::lookOnce()
 {
     if (m_watch.file().rules->investigate)
         want(witnessesLast(logFocusOf(*m_watch.state()).sick, *m_watch.state()).mid(0, MostHostsAtOnce));
-    if (!m_wanted.isEmpty() && (m_wasAskedForAll || doRequestsFail(*m_watch.state())))
+    if (!m_wanted.isEmpty() && (m_wasAskedForProxy || doRequestsFail(*m_watch.state())))
         readProxy({});
     return !m_wanted.isEmpty();
 }

@@ -28,7 +28,8 @@ public:
     LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell);
 
     /// Reads the logs of all nodes once, as soon as the pause allows.
-    void readAll();
+    /// A single round adds the proxy's error log if `withProxy`, or if requests fail.
+    void readAll(bool withProxy = true);
     /// Begins the next round half a minute after the last.
     void readSoon();
     /// Unless its error log is younger than that.
@@ -111,6 +112,7 @@ private:
     bool m_mayRepeat = false; ///< a cause may take a while to show
     bool m_isFollowing = false;
     bool m_wasAskedForAll = false;
+    bool m_wasAskedForProxy = false;
     bool m_isInDoubt = false;
     bool m_wasFelt = false;
     bool m_isJudgedAnew = false; ///< the kept lines are due to be judged for new trouble

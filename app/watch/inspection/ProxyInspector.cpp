@@ -113,7 +113,7 @@ void ProxyInspector::finish()
 {
     m_asked = std::ssize(std::exchange(m_collection, nullptr)->commands());
     const QString configuration = u"configuration"_s;
-    const bool isUnloaded = m_outputs.value(u"reload"_s).startsWith("unloaded");
+    const bool isUnloaded = m_outputs.value(u"reload"_s).startsWith("newer");
     m_asked -= m_outputs.remove(u"reload"_s);
     // Until its reload, the proxy goes by the files as they were.
     if (!isUnloaded)

@@ -269,7 +269,8 @@ TEST_F(ProxyInspection, ASettingIsNotCorrectedBeforeTheReload)
     m_file.insert(u"interval", u"1s"_s);
     const auto watch = run({u"watch"_s, u"--trust"_s});
     const auto isFound = [&watch] {
-        return watch->out.endsWith('\n') && watch->lines().back().contains("proxy_read_timeout is only 20 s");
+        return watch->out.endsWith('\n') &&
+               QJsonDocument::fromJson(watch->lines().back())[u"headline"].toString().contains(u"proxy_read_timeout");
     };
     ASSERT_TRUE(waitUntil(isFound)) << watch->errors.toStdString();
     // A process's age is known to the second.

@@ -233,7 +233,7 @@ TEST(Audit, AFindingIsDescribedOnlyByTheCheckThatIsAboutIt)
         scenario.fact<MembershipFact>(node, "cluster.status").members[1].configHash = u"h1"_s;
     EXPECT_EQ(scenario.check(u"same.configuration"_s).result, Fail);
     const Check open = scenario.check(u"nodes.findings"_s);
-    EXPECT_EQ(open.result, Pass);
+    EXPECT_EQ(open.result, Check::Result::Pass);
     EXPECT_EQ(open.evidence[u"codes"].toArray(), QJsonArray());
     EXPECT_EQ(open.message.toStdString(), "There are no open problems beyond those that other checks report.");
 
