@@ -126,6 +126,7 @@ foreach(subject net host secrets gossip history notify commands guide bundle rep
 endforeach()
 target_link_libraries(live_host PRIVATE rollcall_alerts)
 target_link_libraries(live_history PRIVATE rollcall_test_watch rollcall_alerts)
+target_link_libraries(live_bundle PRIVATE rollcall_test_stored)
 target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_models rollcall_test_stored)
 # The guide of the command beside that of the window.
 target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)

@@ -18462,10 +18462,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>{release} braucht {software} {version} oder neuer, die Sicherung des Probelaufs stammt aber von {software} {seen}. Aktualisieren Sie es zuerst, und wiederholen Sie den Probelauf mit einer neuen Sicherung.</translation>
     </message>
     <message>
-        <source>Your command may contain a password or key. The journal and the report keep it as you typed it, so put it into a script on the nodes instead.</source>
-        <translation>Ihr Befehl enthält möglicherweise ein Passwort oder einen Schlüssel. Protokoll und Bericht speichern ihn so, wie Sie ihn eingegeben haben. Legen Sie ihn besser in einem Skript auf den Knoten ab.</translation>
-    </message>
-    <message>
         <source>The target is not the newest patch of {release}. Prefer the newest: {latest} was already out on {date}, and there may be later ones.</source>
         <translation>Das Ziel ist nicht der neueste Patch von {release}. Wählen Sie besser den neuesten: {latest} war am {date} schon erschienen, und es kann neuere geben.</translation>
     </message>
@@ -21581,19 +21577,19 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
     <message>
         <source>Secrets only</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur Secrets</translation>
     </message>
     <message>
         <source>Secrets and people</source>
-        <translation type="unfinished"></translation>
+        <translation>Secrets und Personen</translation>
     </message>
     <message>
         <source>Secrets, people and servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Secrets, Personen und Server</translation>
     </message>
     <message>
         <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
-        <translation type="unfinished"></translation>
+        <translation>Namen und Adressen werden durch Pseudonyme ersetzt, in allen Dateien durch dieselben. Werden auch die Server verborgen, entfällt die Aufzeichnung.</translation>
     </message>
 </context>
 <context>
@@ -26848,7 +26844,7 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
     <message>
         <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Datei mit allen Antworten aus diesem Zeitraum, die Rollcall auf jedem Rechner wiedergeben kann. Secrets und Personen werden verborgen. Messwerte sowie Namen und Adressen der Server sind enthalten.</translation>
     </message>
 </context>
 <context>

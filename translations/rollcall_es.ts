@@ -18462,10 +18462,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>{release} necesita {software} {version} o posterior, pero la copia de seguridad de la prueba procede de {software} {seen}. Actualícelo primero y repita la prueba con una copia nueva.</translation>
     </message>
     <message>
-        <source>Your command may contain a password or key. The journal and the report keep it as you typed it, so put it into a script on the nodes instead.</source>
-        <translation>Puede que su comando contenga una contraseña o una clave. El diario y el informe lo guardan tal como lo escribió, así que es mejor ponerlo en un script en los nodos.</translation>
-    </message>
-    <message>
         <source>The target is not the newest patch of {release}. Prefer the newest: {latest} was already out on {date}, and there may be later ones.</source>
         <translation>El destino no es el último parche de {release}. Es preferible el último: {latest} ya estaba disponible el {date}, y puede haber otros posteriores.</translation>
     </message>
@@ -21581,19 +21577,19 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
     <message>
         <source>Secrets only</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo secretos</translation>
     </message>
     <message>
         <source>Secrets and people</source>
-        <translation type="unfinished"></translation>
+        <translation>Secretos y personas</translation>
     </message>
     <message>
         <source>Secrets, people and servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Secretos, personas y servidores</translation>
     </message>
     <message>
         <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nombres y las direcciones se sustituyen por seudónimos, los mismos en todos los archivos. Si también se ocultan los servidores, se omite la grabación.</translation>
     </message>
 </context>
 <context>
@@ -26848,7 +26844,7 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
     <message>
         <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un archivo con las respuestas de este periodo. Con él, Rollcall puede mostrar el panel en cualquier equipo. Los secretos y las personas se ocultan. Se incluyen las cifras y los nombres y direcciones de los servidores.</translation>
     </message>
 </context>
 <context>

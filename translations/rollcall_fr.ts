@@ -18462,10 +18462,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>{release} exige {software} {version} ou plus, mais la sauvegarde de l’essai provient de {software} {seen}. Mettez-le d’abord à niveau, puis refaites l’essai avec une nouvelle sauvegarde.</translation>
     </message>
     <message>
-        <source>Your command may contain a password or key. The journal and the report keep it as you typed it, so put it into a script on the nodes instead.</source>
-        <translation>Votre commande contient peut-être un mot de passe ou une clé. Le journal et le rapport la conservent telle quelle&#xa0;: placez-la plutôt dans un script sur les nœuds.</translation>
-    </message>
-    <message>
         <source>The target is not the newest patch of {release}. Prefer the newest: {latest} was already out on {date}, and there may be later ones.</source>
         <translation>La cible n’est pas le dernier correctif de {release}. Préférez le dernier&#xa0;: {latest} était déjà sorti le {date}, et il peut y en avoir de plus récents.</translation>
     </message>
@@ -20970,11 +20966,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>It is unknown whether requests of users failed: nothing counted them.</source>
-        <translation>On ignore si des requêtes d’utilisateurs ont échoué : rien ne les a comptées.</translation>
+        <translation>On ignore si des requêtes d’utilisateurs ont échoué&#xa0;: rien ne les a comptées.</translation>
     </message>
     <message>
         <source>The canary&apos;s test has failed on {node}: {why}</source>
-        <translation>Le test du canari a échoué sur {node} : {why}</translation>
+        <translation>Le test du canari a échoué sur {node}&#xa0;: {why}</translation>
     </message>
     <message>
         <source>Too few requests were seen to compare, but the canary has posted, uploaded and downloaded.</source>
@@ -20986,11 +20982,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Can users do their work on {nodes}? Try it there before you answer.</source>
-        <translation>Les utilisateurs peuvent-ils travailler sur {nodes} ? Faites l’essai avant de répondre.</translation>
+        <translation>Les utilisateurs peuvent-ils travailler sur {nodes}&#xa0;? Faites l’essai avant de répondre.</translation>
     </message>
     <message>
         <source>Can users post, upload and download on {nodes}? Try it there before you answer.</source>
-        <translation>Les utilisateurs peuvent-ils publier, envoyer et télécharger des fichiers sur {nodes} ? Faites l’essai avant de répondre.</translation>
+        <translation>Les utilisateurs peuvent-ils publier, envoyer et télécharger des fichiers sur {nodes}&#xa0;? Faites l’essai avant de répondre.</translation>
     </message>
     <message>
         <source>Carry over the current database&apos;s rights and settings.</source>
@@ -21581,19 +21577,19 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>Secrets only</source>
-        <translation type="unfinished"></translation>
+        <translation>Secrets uniquement</translation>
     </message>
     <message>
         <source>Secrets and people</source>
-        <translation type="unfinished"></translation>
+        <translation>Secrets et personnes</translation>
     </message>
     <message>
         <source>Secrets, people and servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Secrets, personnes et serveurs</translation>
     </message>
     <message>
         <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
-        <translation type="unfinished"></translation>
+        <translation>Les noms et les adresses sont remplacés par des pseudonymes, les mêmes dans tous les fichiers. Si les serveurs sont aussi masqués, l’enregistrement est omis.</translation>
     </message>
 </context>
 <context>
@@ -26848,7 +26844,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un fichier contenant les réponses de cette période. Rollcall peut en afficher le tableau de bord sur n’importe quelle machine. Les secrets et les personnes sont masqués. Les mesures ainsi que les noms et adresses des serveurs sont inclus.</translation>
     </message>
 </context>
 <context>

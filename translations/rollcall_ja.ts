@@ -18244,10 +18244,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{release} には {software} {version} 以降が必要ですが、試行に使ったバックアップは {software} {seen} のものです。先にアップグレードしてから、新しいバックアップで試してください。</translation>
     </message>
     <message>
-        <source>Your command may contain a password or key. The journal and the report keep it as you typed it, so put it into a script on the nodes instead.</source>
-        <translation>コマンドにパスワードやキーが含まれている可能性があります。作業ログとレポートには入力どおりに残るため、ノード上のスクリプトに移してください。</translation>
-    </message>
-    <message>
         <source>The target is not the newest patch of {release}. Prefer the newest: {latest} was already out on {date}, and there may be later ones.</source>
         <translation>対象は {release} の最新パッチではありません。最新パッチを推奨します。{date} の時点で {latest} が公開済みで、さらに新しいものがある可能性もあります。</translation>
     </message>
@@ -21343,19 +21339,19 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
     <message>
         <source>Secrets only</source>
-        <translation type="unfinished"></translation>
+        <translation>シークレットのみ</translation>
     </message>
     <message>
         <source>Secrets and people</source>
-        <translation type="unfinished"></translation>
+        <translation>シークレットと個人情報</translation>
     </message>
     <message>
         <source>Secrets, people and servers</source>
-        <translation type="unfinished"></translation>
+        <translation>シークレット、個人情報、サーバー</translation>
     </message>
     <message>
         <source>Names and addresses are replaced by pseudonyms, the same ones in all files. Hiding the servers too leaves out the recording.</source>
-        <translation type="unfinished"></translation>
+        <translation>名前とアドレスは、すべてのファイルで共通の仮名に置き換えられます。サーバーもマスクする場合、記録は含まれません。</translation>
     </message>
 </context>
 <context>
@@ -26597,7 +26593,7 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
     <message>
         <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets and people are hidden. Figures and the servers&apos; names and addresses are included.</source>
-        <translation type="unfinished"></translation>
+        <translation>この期間の応答を1つのファイルにまとめます。どのマシンのRollcallでもボードを再現できます。シークレットと個人情報はマスクされます。測定値とサーバーの名前、アドレスは含まれます。</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,8 @@
 #include "ui/compare/ComparePage.h"
 #include "bundle/findings/BundleLayout.h"
 #include "platform/SavedFile.h"
+#include "redaction/PeopleFilter.h"
+#include "redaction/ServerNames.h"
 #include "ui/compare/CompareCards.h"
 #include "ui/models/NodeValues.h"
 #include "ui/models/OpenedBundle.h"
@@ -323,7 +325,8 @@ void ComparePage::exportSheet()
             return;
         const QString text =
             path.endsWith(u".md", Qt::CaseInsensitive) ? sheet.toMarkdown(Wording::plain(heading, 400)) : sheet.toCsv();
-        if (const Result<void> saved = savePrivateFile(path, text.toUtf8()); saved)
+        const QString shared = PeopleFilter(addressesOfServers(text)).command(text);
+        if (const Result<void> saved = savePrivateFile(path, shared.toUtf8()); saved)
             Q_EMIT announced(tr("Exported to %1.").arg(path));
         else
             m_prompts.showError(this, tr("Cannot export the comparison"), tr("%1: %2").arg(path, saved.error().message),

@@ -98,8 +98,6 @@ QString PlanReason::code() const
         return u"plan.rolled_back"_s;
     case Kind::HalfDone:
         return u"plan.half_done"_s;
-    case Kind::SecretInCommand:
-        return u"plan.secret_in_command"_s;
     case Kind::OtherInstallation:
     case Kind::OtherDatabase:
         return u"plan.other_installation"_s;

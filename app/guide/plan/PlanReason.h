@@ -64,7 +64,6 @@ struct PlanReason
         NotNow,            ///< a critical problem that is not the upgrade's own
         RolledBack,        ///< the last attempt at this version
         HalfDone,
-        SecretInCommand,   ///< the user's own may hold one
         OtherInstallation, ///< than the cluster file says
         OtherDatabase,
         InstallationUnread,

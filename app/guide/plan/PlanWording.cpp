@@ -283,10 +283,6 @@ const char *sentenceOf(const PlanReason &reason)
     case Kind::HalfDone:
         return QT_TRANSLATE_NOOP("Wording",
                                  "An upgrade is half done: {to} runs on {ahead}. To finish it, bring {nodes} to {to}.");
-    case Kind::SecretInCommand:
-        return QT_TRANSLATE_NOOP("Wording",
-                                 "Your command may contain a password or key. The journal and the report keep it as "
-                                 "you typed it, so put it into a script on the nodes instead.");
     case Kind::OtherInstallation:
         return sentenceOfMismatch(reason.values.value(u"what"_s));
     case Kind::OtherDatabase:

@@ -22,7 +22,6 @@
 #include "health/state/RestartRisk.h"
 #include "health/state/Workload.h"
 #include "health/wording/Phrases.h"
-#include "redaction/TypedSecrets.h"
 
 #include <algorithm>
 
@@ -370,8 +369,6 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         rememberHosts(made.stage, state);
         // So that no reboot by an earlier procedure counts.
         made.stage.values.insert(u"bootMark"_s, QString::number(state.utc.toSecsSinceEpoch()));
-        if (mayHoldSecret(choices.values.value(u"command"_s)))
-            addReason(made.plan, {PlanReason::Kind::SecretInCommand, PlanReason::Weight::Warning});
         judgeOwnUpgrade(made.plan, made.stage, state, rules.upgrades ? &rules.upgrades.value().data : nullptr, wording);
     }
     made.checks = preflightOf(choices.procedure, state, request.answers, wording, choices.node);

@@ -9,6 +9,8 @@
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Hold.h"
 #include "health/wording/Phrases.h"
+#include "redaction/CommandOutput.h"
+#include "redaction/PeopleFilter.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -244,7 +246,8 @@ private:
             for (const CommandRun &run : m_state.runs) {
                 if (run.step != step.id)
                     continue;
-                m_page.code(run.login + u"$ "_s + run.commandIn(step) + u'\n' + run.output);
+                m_page.code(run.login + u"$ "_s + run.commandIn(step) + u'\n' +
+                            PeopleFilter().text(outputForOthers(run.output)));
                 m_page.paragraph({outcomeText(run).in(m_language) + u" ("_s + run.by + u')',
                                   run.hasSucceeded() ? u"label"_s : u"critical"_s});
             }

@@ -6,7 +6,8 @@
 #include "document/HtmlWriter.h"
 #include "document/MarkdownWriter.h"
 #include "health/activities/Activity.h"
-#include "redaction/Redaction.h"
+#include "redaction/ServerNames.h"
+#include "report/ReportPrivacy.h"
 #include "report/period/PeakLoad.h"
 #include "report/period/PeriodSummary.h"
 
@@ -43,8 +44,12 @@ ReportWriter::Row periodRow(const AccountRow &row)
 
 QByteArray writePeriod(const PeriodInput &period, ReportWriter &&out)
 {
-    const Redaction redaction;
-    out.setFilter([&redaction](const QString &text) { return redaction.text(text); });
+    QStringList servers = serversIn(period.rows);
+    for (const HistoryEvent &event : period.load.events) {
+        if (event.kind == HistoryEvent::Kind::ConfigChange)
+            servers << addressesOfServers(event.facts);
+    }
+    hideSecretsAndPeople(out, servers);
     const PeriodStyle style;
     const PeriodSummary summary(period, style);
     const auto time = [](qint64 at) { return reportTime(QDateTime::fromMSecsSinceEpoch(at)); };

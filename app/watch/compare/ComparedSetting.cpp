@@ -43,12 +43,19 @@ ComparedSetting comparedLiteral(const QString &key, const QByteArray &json, cons
     return {isSecret ? QJsonValue(QString::fromUtf8(redaction.mark(json))) : value, json};
 }
 
+/// Marks and pseudonyms mean something only within their own bundle.
+bool isReplaced(const QString &text)
+{
+    static const QRegularExpression replacement(uR"(«hidden:[0-9a-f]{8}»|\b(?:user|ip|mac)-\d+\b)"_s);
+    return text.contains(replacement);
+}
+
 ComparedSetting comparedText(const QString &key, const QString &text, PrivateTexts texts, const Redaction &redaction)
 {
     static const QRegularExpression mark(u"«hidden:[0-9a-f]{8}»"_s);
     const QString shown = redaction.text(exportedSetting(key, text, redaction));
     ComparedSetting setting{shown, text.toUtf8()};
-    if (text.contains("****"_L1) || (texts == PrivateTexts::Marks && text.contains(mark)) ||
+    if (text.contains("****"_L1) || (texts == PrivateTexts::Marks && isReplaced(text)) ||
         (texts == PrivateTexts::All && !text.isEmpty()))
         setting.identity.reset();
     if (const SettingKind kind = kindOfSetting(key);
@@ -66,7 +73,7 @@ ComparedSetting comparedFileValue(const QJsonValue &value, PrivateTexts texts, c
     const QString text = value.toVariant().toString();
     ComparedSetting setting{value.isDouble() || value.isBool() ? value : QJsonValue(redaction.text(text)),
                             text.toUtf8().prepend('=')};
-    if (text.contains(u"****") || (texts == PrivateTexts::Marks && text.contains(mark)) ||
+    if (text.contains(u"****") || (texts == PrivateTexts::Marks && isReplaced(text)) ||
         (texts == PrivateTexts::All && value.isString()))
         setting.identity.reset();
     if (texts != PrivateTexts::All && text.contains(u"://"))

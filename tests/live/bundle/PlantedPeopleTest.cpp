@@ -104,6 +104,7 @@ private:
         if (path == "/api/v4/config")
             return {200,
                     QByteArray(R"({"ServiceSettings":{"SiteURL":"http://chat.example.com"},)"
+                               R"("SupportSettings":{"SupportEmail":"help@example.org"},)"
                                R"("CacheSettings":{"RedisAddress":"10.9.0.7:16379"},"PluginSettings":{"Plugins":)"
                                R"({"calls":{"pin":73015508#,"keys":{"Lark71Fern#":true},"byUser":{"quill#":1}}}}})")
                         .replace('#', m_isWell ? '1' : '2')};
@@ -201,6 +202,9 @@ TEST_F(PlantedPeople, AreInNothingThatIsMadeToBeShared)
     shared[u"summary"_s] = run({u"report"_s, cluster, u"--period"_s, u"1d"_s});
     shared[u"summary as JSON"_s] = run({u"report"_s, cluster, u"--period"_s, u"1d"_s, u"--json"_s});
     shared[u"comparison"_s] = run({u"compare"_s, cluster, u"--trust"_s, u"--json"_s});
+    EXPECT_THAT(run({u"compare"_s, path(u"0.zip"_s), cluster, u"--trust"_s}).toStdString(),
+                testing::Not(HasSubstr("user-")))
+        << "a pseudonym is no change";
     shared[u"audit"_s] = run({u"audit"_s, cluster, u"--trust"_s});
     shared[u"plan"_s] = run({u"guide"_s, cluster, u"restart"_s, u"--trust"_s, u"--json"_s});
     for (const QString &name : {u"own.recording"_s, u"bundled.recording"_s}) {

@@ -94,11 +94,11 @@ TEST(SettingValues, AConfigurationKeepsItsShape)
                               R"("PluginSettings":{"Plugins":{"a.b":{"list":["c",{"d":"e"}],"n":5,"on":true}}},)"
                               R"("ServiceSettings":{"TLSOverwriteCiphers":["f"],"Unread":null}})",
                               redaction);
-    EXPECT_EQ(once.hidden, 3);
+    EXPECT_EQ(once.hidden, 4);
     const QByteArray stored = redaction.body(once.bytes);
     EXPECT_EQ(withX(QString::fromUtf8(stored)),
               R"({"ElasticsearchSettings":{"ConnectionURL":"https://X@es:9200/X"},)"
-              R"("PluginSettings":{"Plugins":{"a.b":{"list":["X",{"d":"X"}],"n":5,"on":true}}},)"
+              R"("PluginSettings":{"Plugins":{"a.b":{"list":["X",{"X":"X"}],"n":5,"on":true}}},)"
               R"("ServiceSettings":{"TLSOverwriteCiphers":["f"],"Unread":null}})");
     EXPECT_EQ(exportedConfiguration(stored, Redaction()).hidden, 0) << "a second pass changes nothing";
 }
