@@ -79,7 +79,7 @@ TEST(Compare, WithoutATokenNothingIsKnownToBeTheSame)
     cluster.remove(u"token");
     cluster.remove(u"canary");
     ASSERT_TRUE(file.resize(0) && file.write(QJsonDocument(cluster).toJson()) > 0 && file.flush());
-    EXPECT_TRUE(Compared({demo.file()}, 3).omissions.contains("setting"));
+    EXPECT_TRUE(Compared({file.fileName()}, 3).omissions.contains("setting"));
 }
 
 TEST(Compare, NamesTheLineOfAMistakeInAConfiguration)

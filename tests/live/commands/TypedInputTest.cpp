@@ -173,7 +173,7 @@ TEST_F(TypedInput, ARepeatedAddressIsUnknownAndAnUnknownCodeOnlyWarns)
     cluster.insert(u"probes"_s,
                    QJsonArray{probe(u"again"_s, u"/api/v4/nothing"_s), probe(u"node1"_s, u"/api/v4/system/ping"_s)});
     run(u"check"_s);
-    EXPECT_EQ(codes(report), QStringList{u"probe.failed"_s});
+    EXPECT_EQ(codes(report), (QStringList{u"probe.failed"_s, u"self.path"_s}));
     EXPECT_THAT(verdict(), HasSubstr("own (again)"));
 }
 
