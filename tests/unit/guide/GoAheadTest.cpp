@@ -169,6 +169,11 @@ TEST_F(GoAheadTest, OnAQuietSiteWithoutMetricsItSaysFirstAndLastWhatWentUnchecke
     EXPECT_THAT(listing.questions,
                 Contains(u"It cannot be seen where the proxy leads. Does it send users to app1, app2 and app3?"_s));
     EXPECT_THAT(listing.remarks.at(0).lines, Contains(u"No more requests from users"_s));
+    for (const QString &node : state().plan->nodes) {
+        go();
+        ASSERT_EQ(stop(), Stop::Question);
+        ASSERT_TRUE(bench.rollout->confirm(node + u".soak.no-worse"_s));
+    }
     go();
     ASSERT_EQ(state().phase, RolloutPhase::Completed) << qPrintable(step() + run->stop()->advice.headline.english());
     EXPECT_THAT(uncheckedText(state(), Wording().language()),

@@ -346,6 +346,9 @@ TEST(Rollback, LeadsBackFromEveryStepAndResumes)
         for (const ProcedureStep &step : std::span(forward.steps).subspan(2)) {
             SCOPED_TRACE(qPrintable(step.id));
             RolloutBench bench;
+            bench.cluster.uploads = [](const auto &) { return Attempts{.worked = 6, .seconds = 0.3}; };
+            for (int i = 0; i < 3; ++i)
+                bench.cluster.sweep();
             bench.start(forward, 15s);
             ASSERT_TRUE(bench.reach(step.id));
             bench.act();
