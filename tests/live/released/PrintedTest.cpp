@@ -71,8 +71,9 @@ protected:
         QStringList result = (Shape(printed(name)).*compare)(now);
         // That depends on the day of the run.
         result.removeIf([](const QString &each) { return each == "plan.data_old"_L1; });
-        // The changelog has an upgrade step for each of these.
-        static const QRegularExpression Withdrawn(uR"(^\.((notes|changelog)\[\]\.summary|unclearSeconds|minutes:))"_s);
+        // The changelog has an upgrade step for these: some are gone, and the others may be null.
+        static const QRegularExpression Withdrawn(
+            uR"(^\.((notes|changelog)\[\]\.summary|unclearSeconds|(minutes|strategy|impact\.failedOfUsers):))"_s);
         result.removeIf([](const QString &each) { return each.contains(Withdrawn); });
         return result;
     }

@@ -53,6 +53,7 @@ TEST_F(PlanOutlines, NothingThatCutsUsersOffIsCalledRolling)
 {
     Plan plan;
     EXPECT_EQ(toJson(plan)[u"way"].toString(), u"rolling"_s);
+    EXPECT_EQ(toJson(plan)[u"strategy"].toString(), u"one-at-a-time"_s);
     plan.remarks.push_back({PlanReason::Kind::Downtime});
     EXPECT_EQ(toJson(plan)[u"way"].toString(), u"interruption"_s);
     EXPECT_TRUE(toJson(plan)[u"strategy"].isNull());
