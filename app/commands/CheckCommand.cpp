@@ -42,7 +42,7 @@ static QMap<QString, bool> failuresAtProxy(const ClusterState &state)
 
 OptionRows CheckCommand::options()
 {
-    return clusterOptions({{"logs"_L1, {}, "ask for access to the logs, add the proxy's, and wait one more timeout"_L1},
+    return clusterOptions({{"logs"_L1, {}, "report all errors of the last hour, and ask for access to the logs"_L1},
                            {"no-logs"_L1, {}, "read only the logs of nodes that are in trouble"_L1}});
 }
 
@@ -105,9 +105,10 @@ bool CheckCommand::inspect()
         left = std::min(left, std::chrono::duration_cast<Milliseconds>(m_deadline - now) - Margin);
     if (left <= Milliseconds::zero())
         return false;
-    // One user's oversized upload is an error in the proxy's log, and should not make every check warn for an hour.
-    if (m_wish.awaitsLogs || (m_wish.readsLogs && watch.file().rules->investigate))
-        watch.logs().readAll(m_wish.awaitsLogs);
+    if (m_wish.awaitsLogs)
+        watch.logs().readAll();
+    else if (m_wish.readsLogs && watch.file().rules->investigate)
+        watch.logs().readForAlarms();
     m_engine->limit().startAt(now + left);
     for (Inspector *inspector : watch.findChildren<Inspector *>()) {
         if (!inspector->lookOnce())

@@ -180,7 +180,7 @@ void LogAlarms::raise(const LogIndex &index, const LogFinding &finding, const Cl
                    });
         });
     const bool isKnown = old != before.end();
-    if (!isKnown && (!recurs(index, finding, state.startedAt.toMSecsSinceEpoch()) || isBackground(index, finding)))
+    if (!isKnown && (!recurs(index, finding, m_countsFrom) || isBackground(index, finding)))
         return;
     key = isKnown ? old->first : key;
     Alarm &alarm =
@@ -212,8 +212,9 @@ void LogAlarms::end(const QString &topic, qint64 last)
 }
 
 void LogAlarms::take(LogIndex index, const QStringList &whole, const LogExcuses &excuses, const ClusterState &state,
-                     qint64 now)
+                     qint64 now, Milliseconds lookBack)
 {
+    m_countsFrom = state.startedAt.toMSecsSinceEpoch() - lookBack.count();
     keepRecent(index, state, now);
     const std::vector<LoggedAttempt> attempts = attemptsIn(index, now);
     m_outcomes = outcomesOf(index, attempts, state.startedAt.toMSecsSinceEpoch(), m_outcomesUntil);

@@ -27,8 +27,9 @@ class LogAlarms
 {
 public:
     /// Slow; use a copy on another thread. `whole`: the nodes whose new lines were all read.
+    /// Errors count from `lookBack` before the watch began.
     void take(LogIndex index, const QStringList &whole, const LogExcuses &excuses, const ClusterState &state,
-              qint64 now);
+              qint64 now, Milliseconds lookBack = {});
     /// True if that ends an alarm.
     bool drop(const LogExcuses &excuses);
 
@@ -58,6 +59,7 @@ private:
     QHash<QString, qint64> m_workedAt; ///< by part, on any node
     QHash<QString, qint64> m_outcomesUntil;
     QJsonArray m_outcomes;
+    qint64 m_countsFrom = 0;
     bool m_isUrgent = false;
 };
 

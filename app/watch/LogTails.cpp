@@ -17,7 +17,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr Milliseconds LeastPause = 10s; ///< between two fetches of one log
+constexpr Milliseconds LeastPause = 10s;       ///< between two fetches of one log
+constexpr Milliseconds AlarmsLookBack = 15min; ///< the time that a single round is taken to have watched
 constexpr qsizetype MostHostsAtOnce = 24;
 constexpr std::size_t MostNodesInRounds = 200; ///< the API asks every node, however many there are
 constexpr int FewLines = 100, ManyLines = 500;
@@ -90,15 +91,26 @@ LogTails::LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell
     connect(&watch, &Watch::stateChanged, this, &LogTails::follow);
 }
 
-void LogTails::readAll(bool withProxy)
+QStringList LogTails::allNodes() const
 {
     QStringList all;
     for (const Node &node : m_watch.file().nodes)
         all.append(node.name);
+    return all;
+}
+
+void LogTails::readAll()
+{
     m_wasAskedForAll = true;
-    m_wasAskedForProxy |= withProxy;
     m_isJudgedAnew |= lacksIndex();
-    want(all);
+    want(allNodes());
+}
+
+void LogTails::readForAlarms()
+{
+    m_wasAskedForAlarms = true;
+    m_excuses.take(*m_watch.state(), {});
+    want(witnessesLast(allNodes(), *m_watch.state()));
 }
 
 /// What was read for a problem can be shown at once, while the API has its pause.
@@ -132,7 +144,7 @@ bool LogTails::lookOnce()
 {
     if (m_watch.file().rules->investigate)
         want(witnessesLast(logFocusOf(*m_watch.state()).sick, *m_watch.state()).mid(0, MostHostsAtOnce));
-    if (!m_wanted.isEmpty() && (m_wasAskedForProxy || doRequestsFail(*m_watch.state())))
+    if (!m_wanted.isEmpty() && (m_wasAskedForAll || doRequestsFail(*m_watch.state())))
         readProxy({});
     return !m_wanted.isEmpty();
 }
@@ -353,7 +365,7 @@ void LogTails::fetch()
 bool LogTails::askApiInstead()
 {
     Reading &reading = *m_reading;
-    if (!m_wasAskedForAll || !reading.byApi.isEmpty() || m_clock.now() < m_apiAt)
+    if (!(m_wasAskedForAll || m_wasAskedForAlarms) || !reading.byApi.isEmpty() || m_clock.now() < m_apiAt)
         return false;
     for (const ClusterStatePtr state = reading.source->state(); const TargetStatePtr &node : state->targets) {
         const QString &name = node->settings.name;
@@ -465,7 +477,8 @@ void LogTails::judge()
     const bool needsFacts = m_options.isOneRound || !m_trouble.sick.isEmpty() || !m_work.isEmpty();
     m_judging = runInBackground<Judged>(
         [tails, whole, needsFacts, redaction = reading.source->redaction(), excuses = m_excuses,
-         alarms = reading.isRound ? std::optional(m_alarms) : std::nullopt, state = m_watch.state(),
+         alarms = reading.isRound || m_wasAskedForAlarms ? std::optional(m_alarms) : std::nullopt,
+         state = m_watch.state(), lookBack = m_wasAskedForAlarms ? AlarmsLookBack : 0ms,
          now = m_clock.utc().toMSecsSinceEpoch()] {
             Judged judged{.index = indexOfTails(tails, redaction), .hasFacts = needsFacts, .alarms = alarms};
             const LogIndex index = onOurClock(*judged.index, tails, *state);
@@ -474,7 +487,7 @@ void LogTails::judge()
             if (needsFacts)
                 judged.facts = tailFacts(index, *state);
             if (judged.alarms)
-                judged.alarms->take(index, whole, excuses, *state, now);
+                judged.alarms->take(index, whole, excuses, *state, now, lookBack);
             return judged;
         },
         [this](Judged &&judged) { take(std::move(judged)); });
@@ -508,7 +521,7 @@ void LogTails::take(Judged &&judged)
                       });
         m_repeatAt = m_clock.now() + (m_isFollowing ? LeastPause : ApiPause);
     }
-    if (judged.alarms && hasRounds()) {
+    if (judged.alarms && hasAlarms()) {
         m_alarms = std::move(*judged.alarms);
         m_alarms.drop(m_excuses);
     }
@@ -528,7 +541,7 @@ void LogTails::tell(const std::map<QString, LogFact> &facts)
 {
     std::map<QString, QJsonObject> topics;
     for (const auto &[name, status] : m_results) {
-        QJsonObject &topic = topics[name] = hasRounds() ? m_alarms.of(name) : QJsonObject();
+        QJsonObject &topic = topics[name] = hasAlarms() ? m_alarms.of(name) : QJsonObject();
         if (m_errors.contains(name))
             topic.insert(u"errors", m_errors.value(name));
         if (!hasRounds() || status == LogFact::Status::NoAccess)

@@ -28,8 +28,9 @@ public:
     LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell);
 
     /// Reads the logs of all nodes once, as soon as the pause allows.
-    /// A single round adds the proxy's error log if `withProxy`, or if requests fail.
-    void readAll(bool withProxy = true);
+    void readAll();
+    /// For a single round: reads them once, and raises the alarms that a watch would have by now.
+    void readForAlarms();
     /// Begins the next round half a minute after the last.
     void readSoon();
     /// Unless its error log is younger than that.
@@ -80,7 +81,9 @@ private:
     };
     struct Judged;
 
+    QStringList allNodes() const;
     bool hasRounds() const;
+    bool hasAlarms() const { return m_wasAskedForAlarms || hasRounds(); }
     bool lacksIndex() const;
     /// Whether its log was read so lately that it is not fetched again.
     bool isFresh(const QString &node) const;
@@ -112,7 +115,7 @@ private:
     bool m_mayRepeat = false; ///< a cause may take a while to show
     bool m_isFollowing = false;
     bool m_wasAskedForAll = false;
-    bool m_wasAskedForProxy = false;
+    bool m_wasAskedForAlarms = false;
     bool m_isInDoubt = false;
     bool m_wasFelt = false;
     bool m_isJudgedAnew = false; ///< the kept lines are due to be judged for new trouble

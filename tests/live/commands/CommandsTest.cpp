@@ -123,7 +123,10 @@ TEST(Commands, CheckPrintsTheVerdictAndALineForEachNodeAndFinding)
     EXPECT_THAT(lines[8].toStdString(), testing::StartsWith("  ok        db2    replica, "));
     EXPECT_EQ(lines[10], "What users do:");
     EXPECT_THAT(lines[11].toStdString(), testing::HasSubstr("Working: "));
-    EXPECT_THAT(lines.last().toStdString(), testing::StartsWith("Not checked: logs ("));
+    EXPECT_THAT(program.out.toStdString(), testing::Not(testing::HasSubstr("Not checked")));
+    VirtualCommand brief({u"check"_s, u"--demo"_s, u"--no-logs"_s});
+    EXPECT_EQ(brief.status(), 0);
+    EXPECT_THAT(brief.lines().last().toStdString(), testing::HasSubstr("Not checked: logs ("));
     EXPECT_FALSE(program.out.contains('\x1b'));
 }
 
