@@ -115,7 +115,7 @@ void UptimeTally::add(UptimeSpan::Level level, bool isPlanned, qint64 length)
 
 std::optional<double> UptimeTally::share() const
 {
-    const qint64 known = watched - planned - unknown;
+    const qint64 known = watched - planned - unclear;
     return known > 0 && !showsOnlyHarm ? std::optional(1 - double(outage) / double(known)) : std::nullopt;
 }
 
@@ -145,8 +145,6 @@ Availability::Availability(const std::vector<UptimeSpan> &uptime, qint64 from, q
             if (!level)
                 continue;
             row.total.add(*level, span.isPlanned, span.to - span.from);
-            if (*level == UptimeSpan::Level::Unclear && !span.isPlanned && span.basis != UptimeSpan::Basis::Verdicts)
-                row.total.unknown += span.to - span.from;
             if (*level == UptimeSpan::Level::Served && !row.activity)
                 good[span.basis] += span.to - span.from;
             for (auto i = std::size_t(std::ranges::upper_bound(edges, span.from) - edges.begin() - 1);
@@ -154,7 +152,7 @@ Availability::Availability(const std::vector<UptimeSpan> &uptime, qint64 from, q
                 row.bars[i].add(*level, span.isPlanned,
                                 std::min(span.to, edges[i + 1]) - std::max(span.from, edges[i]));
         }
-        row.total.showsOnlyHarm = row.total.watched == row.total.outage + row.total.planned + row.total.unknown &&
+        row.total.showsOnlyHarm = row.total.watched == row.total.outage + row.total.planned + row.total.unclear &&
                                   row.total.watched < total().watched;
     }
 }
@@ -175,7 +173,7 @@ QStringList Availability::caveats(const PeriodStyle &style) const
             lines += phrases.say({text}, {{"time", style.length(length)}});
     };
     const auto timeBy = [this](UptimeSpan::Basis basis) { return good.contains(basis) ? good.at(basis) : 0; };
-    add(total().unknown, 1000,
+    add(total().unclear, 1000,
         QT_TRANSLATE_NOOP("Wording",
                           "For {time}, nothing showed whether the service worked. That time counts neither way."));
     add(timeBy(UptimeSpan::Basis::Reachability), isOfUsers() ? 5 * MinuteMs : 1,

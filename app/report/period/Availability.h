@@ -34,7 +34,6 @@ struct UptimeTally
     qint64 degraded = 0;
     qint64 unclear = 0;
     qint64 planned = 0;
-    qint64 unknown = 0;         ///< of `unclear`; 0.4.0 counted that as good, and what it stored keeps its figures
     bool showsOnlyHarm = false; ///< like mail, whose successes are not counted, so there is no share
 
     void add(UptimeSpan::Level level, bool isPlanned, qint64 length);

@@ -95,7 +95,7 @@ QJsonObject tallyJson(const UptimeTally &tally)
     return {{u"watchedSeconds"_s, double(tally.watched) / 1000},
             {u"outageSeconds"_s, double(tally.outage) / 1000},
             {u"degradedSeconds"_s, double(tally.degraded) / 1000},
-            {u"unknownSeconds"_s, double(tally.unknown) / 1000},
+            {u"unknownSeconds"_s, double(tally.unclear) / 1000},
             {u"plannedSeconds"_s, double(tally.planned) / 1000},
             {u"availability"_s, share ? QJsonValue(*share) : QJsonValue()}};
 }

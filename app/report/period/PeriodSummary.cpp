@@ -106,8 +106,8 @@ PeriodSummary::PeriodSummary(const PeriodInput &period, const PeriodStyle &style
             {phrases.text({QT_TRANSLATE_NOOP("Wording", "Watched")}), {style.length(total.watched)}}};
     figures.push_back(
         {phrases.text({QT_TRANSLATE_NOOP("Wording", "Not watched")}), {style.length(availability.unwatched())}});
-    if (total.unknown >= 1000)
-        figures.push_back({phrases.text({QT_TRANSLATE_NOOP("Wording", "Unknown")}), {style.length(total.unknown)}});
+    if (total.unclear >= 1000)
+        figures.push_back({phrases.text({QT_TRANSLATE_NOOP("Wording", "Unknown")}), {style.length(total.unclear)}});
     if (total.planned > 0)
         figures.push_back(
             {phrases.text({QT_TRANSLATE_NOOP("Wording", "Planned downtime")}), {style.length(total.planned)}});

@@ -166,12 +166,12 @@ TEST_F(Uptime, GivesNoShareForWhatIsSeenOnlyWhileItFails)
     EXPECT_EQ(strip.bars.at(0).mark, BarStrip::Mark::Outage);
 }
 
-TEST_F(Uptime, UnknownTimeIsOnNeitherSideExceptInWhatAnOlderVersionStored)
+TEST_F(Uptime, UnknownTimeIsOnNeitherSideWhicheverVersionStoredIt)
 {
     using enum UptimeSpan::Level;
     PeriodInput period{
         u"chat"_s, 0, 4 * HourMs, {{0, HourMs, Outage}, {HourMs, 3 * HourMs, Unclear}, {3 * HourMs, 4 * HourMs}}};
-    EXPECT_EQ(periodJson(period)[u"availability"].toDouble(), 0.75);
+    EXPECT_EQ(periodJson(period)[u"availability"].toDouble(), 0.5);
     EXPECT_THAT(periodReport(period, ReportFormat::Markdown).toStdString(), HasSubstr("may be too high"));
     for (UptimeSpan &span : period.uptime)
         span.basis = UptimeSpan::Basis::Reachability;
