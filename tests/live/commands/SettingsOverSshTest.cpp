@@ -96,8 +96,8 @@ TEST_F(SettingsOverSsh, AnotherRedisDatabaseIsFoundAndBundled)
 TEST_F(SettingsOverSsh, WhatWasNotReadIsSaid)
 {
     write(u"r3/locked"_s, {});
-    EXPECT_THAT(run(u"compare @cluster.json"_s, 0), HasSubstr("needs ssh in the cluster file, and rollcall trust"));
-    EXPECT_THAT(run(u"compare @cluster.json --trust"_s, 0),
+    EXPECT_THAT(run(u"compare @cluster.json"_s, 3), HasSubstr("needs ssh in the cluster file, and rollcall trust"));
+    EXPECT_THAT(run(u"compare @cluster.json --trust"_s, 3),
                 HasSubstr("settings of r3 (not read) reading gitlab.rb needs root"));
 }
 

@@ -53,7 +53,7 @@ TEST_F(Sources, BareConfigurationsAreComparedAndABrokenOneIsNeverEqual)
     expect(R"("$0" compare .)", 1, "MaxOpenConns");
     expect(R"("$0" compare web[23]/config.json)", 1, "web3  1");
     expect(R"("$0" compare web[12]/config.json)", 0, "Compared web1, web2");
-    expect(R"(truncate -s 20 web3/config.json; "$0" compare .)", 3, "web3/config.json: it is cut off");
+    expect(R"(truncate -s 20 web3/config.json; "$0" compare .)", 3, "web3/config.json: line 1, column 17");
     expect(R"(echo '{"status_code":401}' >web3/config.json; "$0" compare */*)", 3, "no settings");
 }
 

@@ -39,7 +39,7 @@ public:
 
     void complete(GuideRequest &request) const
     {
-        if (!m_database && !m_kind.isUpgrade())
+        if (!m_database && !m_kind.isUpgrade() && !m_hosts.isUnusual())
             return;
         for (const QString &node : m_nodes)
             request.answers.add(node,

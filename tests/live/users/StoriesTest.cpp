@@ -105,7 +105,7 @@ TEST(OneIncident, AnUnstableNodeIsGroupedAlikeInAlertsAndHistory)
 
 TEST(OneIncident, NodesThatKeepStoppingAreAllNamedAndThenOnlyRestarted)
 {
-    UsedSite site(UsedSite::Small, 1, [](QJsonObject &file) { file[u"interval"] = u"3s"_s; });
+    UsedSite site(UsedSite::Quiet, 1, [](QJsonObject &file) { file[u"interval"] = u"3s"_s; });
     for (int i = 0; i < 5; ++i) {
         site.suffer(u"node-crash:all"_s, 8s);
         site.run(12s);

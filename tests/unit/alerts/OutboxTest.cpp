@@ -445,7 +445,7 @@ TEST_F(OutboxTest, AFullQueueSaysWhatItDropped)
     reply = test::FakeHttp::answer(200, "ok");
     run(10s);
     ASSERT_FALSE(got.isEmpty());
-    EXPECT_EQ(got.at(0)["dropped"_L1].toInt(), 5);
+    EXPECT_EQ(got.at(0)["dropped"_L1].toInt(), 6) << "five are too many, and an opening goes with its end";
 }
 
 TEST_F(OutboxTest, MaintenanceAndAcknowledgementsHoldItBack)

@@ -65,7 +65,7 @@ const Fixture fixtures[] = {
     {"nodes.speed", Warn, [](AuditScenario &s) { s.bench.file.rules->slow = Milliseconds(1); }, oneUnasked},
     {"nodes.capacity", Fail, [](AuditScenario &s) { s.hostSays(1, "LoadAverage=0.80", "LoadAverage=9.50"); },
      withoutHosts},
-    {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").healthy = false; },
+    {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").components[0].ok = false; },
      [](AuditScenario &s) { s.isFirstSweep = true; }},
 
     {"cluster.enabled", Fail, [](AuditScenario &s) { s.set(2, "ClusterSettings.Enable", u"false"_s); }, withoutConfig},

@@ -167,7 +167,7 @@ TEST(LooseFiles, WhatWasNotReadTakesOneLineAfterTheFindings)
     const BundleJudgement judged = judgeContent(content);
     EXPECT_EQ(judged.unread.size(), 41);
     EXPECT_THAT(judgementText(judged).toStdString(),
-                testing::ContainsRegex("judged.*\nNot read: web/config.json: it is cut off[^\n]*; 10/lock, 11/lock, "
+                testing::ContainsRegex("judged.*\nNot read: web/config.json: line 1, column 2[^\n]*; 10/lock, 11/lock, "
                                        "12/lock and 37 more: not recognised as a log\n"));
 }
 

@@ -108,6 +108,7 @@ private:
     ClusterState round(double seconds)
     {
         ClusterState state;
+        state.file = std::make_shared<ClusterFile>();
         state.at = m_now += std::chrono::seconds(int(seconds));
         for (Machine &node : m_machines) {
             serve(node, seconds);

@@ -163,6 +163,7 @@ TEST_F(AccessJudge, ASoakIsHeldIfAThirdOfUploadsAreRefusedButNotForOneUser)
 {
     const auto stateNow = [this] {
         ClusterState state;
+        state.file = std::make_shared<ClusterFile>();
         state.at = TimePoint(now);
         state.activities =
             std::make_shared<ActivityReadings>(ActivityReadings{.ways = {}, .at = state.at, .log = ledger.readings()});
