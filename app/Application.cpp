@@ -266,7 +266,7 @@ void Application::Private::leaveRehearsal()
         return;
     bool isInUse = false;
     for (const ClusterKey key : clusters.keys()) {
-        const GuideSession *procedure = guide.of(key);
+        const GuideController *procedure = guide.of(key);
         isInUse = isInUse || (clusters.path(key).isEmpty() && procedure && !procedure->state().isOver());
     }
     if (!isInUse) {

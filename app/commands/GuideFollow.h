@@ -6,7 +6,7 @@
 #include "commands/Command.h"
 #include "commands/GuidePrinter.h"
 #include "commands/TypedLines.h"
-#include "guide/rollout/RolloutSession.h"
+#include "guide/run/GuideController.h"
 #include "watch/Watch.h"
 
 #include <QObject>
@@ -55,7 +55,7 @@ public:
     void answer(const QString &line);
 
     /// Null before it has begun.
-    const Rollout *rollout() const { return m_rollout; }
+    const Rollout *rollout() const { return m_guide ? &m_guide->rollout() : nullptr; }
     /// Whether a run waits for the person or for something that is overdue, or has ended halfway.
     bool hasStopped() const;
 
@@ -65,31 +65,28 @@ Q_SIGNALS:
     void finished(int status);
 
 private:
-    /// A go-ahead that awaits the cluster's name.
-    struct Asked
-    {
-        RunScope scope;
-        std::optional<ProcedurePlan> rollback = {}; ///< that has not begun
-    };
+    using Action = ProcedureAction::Kind;
 
     void look();
-    /// False: the scope is an error, which was reported.
-    bool ask(Result<RunScope> scope, std::optional<ProcedurePlan> rollback = {});
-    void askForRollback();
-    void answerGoAhead(const QString &text);
+    /// Whether the procedure is shown and goes on.
+    bool begin(std::optional<RunScope> granted = {});
+    void showProcedure();
+    /// Whether it was done. An error is reported.
+    bool perform(const ProcedureAction &action);
+    /// Shows what would run, and asks for the cluster's name. False after an error, which is reported.
+    bool ask(Result<ProcedureAction> prepared);
+    void askForStep();
+    void rollBack();
+    void answerName(const QString &text);
+    void answerWord(const QString &word, const QString &rest);
     void answerRun(bool isAll);
-    void haltRun();
-    void goOnByHand();
     /// With nobody to type, a run that needs a person ends the command.
     void endIfDeserted();
     /// A soak has proven nothing, and nobody is there to say whether users can work.
     bool awaitsWordOnUsers() const;
-    GoAhead *goAhead() const { return m_session ? m_session->goAhead() : nullptr; }
-    bool begin();
+    const RunStop *stop() const { return m_guide ? m_guide->stop() : nullptr; }
     bool awaitsBaseline();
-    void rollBack();
     void answerYes();
-    void offerRun();
     void conclude();
     void follow();
     /// Whether there was something to confirm.
@@ -97,9 +94,9 @@ private:
     void readInput();
     /// What a line would be an answer to; empty if nothing is asked.
     QString awaitedAnswer() const;
-    void reportLocks();
+    void reportTroubles();
     void warnOfOthers();
-    void report(const Result<void> &result);
+    void report(const Error &error);
     void fail(const Error &error);
     void end(int status);
 
@@ -107,18 +104,14 @@ private:
     Clock &m_clock;
     Terminal m_terminal;
     Options m_options;
-    QString m_givenJournal; ///< a rollback on the way has another
     SharedPlans m_plans;
     QStringList m_warnings;
     bool m_awaitsRecorder = false;
-    std::unique_ptr<RolloutSession> m_session; ///< null before it has begun
-    Rollout *m_rollout = nullptr;              ///< of m_session
+    std::unique_ptr<GuideController> m_guide; ///< null before it has begun
     QSocketNotifier *m_input = nullptr;
     std::optional<GuidePrinter> m_printer;
-    std::optional<StepOffer> m_offer; ///< awaits the consent
-    std::optional<Asked> m_asked;
-    std::optional<RunScope> m_granted; ///< for the session that begins next
-    QString m_askedFor;                ///< the step that no go-ahead covered
+    std::optional<ProcedureAction> m_asked; ///< awaits the cluster's name
+    QString m_askedFor;                     ///< the step that no go-ahead covered
     bool m_turnsAfterCommand = false;
     bool m_isDeserted = false;        ///< standard input has ended, or repeats one line
     std::optional<QString> m_flooded; ///< in the latter case, the last awaitedAnswer()
@@ -127,10 +120,7 @@ private:
     TypedLines m_typed;
     std::optional<QString> m_pasted;    ///< lines of a paste that goes on
     std::optional<TimePoint> m_sweptAt; ///< when the first sweep ended
-    QString m_trouble;
-    QString m_workTrouble;
-    QString m_dumpTrouble;
-    QString m_runTrouble;
+    QStringList m_troubles;
     std::optional<TimePoint> m_unprovenSince;
     bool m_isLeft = false; ///< halfway, which deserves an alert
     bool m_isFinished = false;

@@ -8,9 +8,9 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/procedure/Script.h"
 #include "guide/rollout/MigrationProgress.h"
+#include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
-#include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
 #include "guide/soak/Aside.h"
 #include "guide/soak/Hold.h"
@@ -245,33 +245,11 @@ void GuidePrinter::happened(const RolloutEvent &event)
         break;
     case Kind::Aborted:
         say(u"%1   aborted"_s.arg(time));
-        showExperience();
-        if (event.reason == "rollback"_L1)
-            break;
-        for (const ProcedureStep *step : m_rollout->remainingUndo()) {
-            say(u"  to undo: "_s + step->back.text.english());
-            for (const QString &line : commandLines(step->back.commands))
-                sayCommand(u"    "_s + line);
-        }
-        if (const std::vector<GuideText> losses = lossesOf(state, m_rollout->cluster()); !losses.empty()) {
-            say(u"What undoing does not bring back:"_s);
-            for (const GuideText &loss : losses)
-                say(u"  "_s + loss.english());
-        }
-        if (!m_rollout->remainingUndo().empty())
-            say(u"To be guided back: "_s + commandFor(u"rollback"_s));
+        showEnd(event.reason != "rollback"_L1);
         break;
     case Kind::Completed:
         say(u"%1   complete"_s.arg(time));
-        for (const GuideText &result : provenResults(state))
-            say(u"  "_s + result.english());
-        showExperience();
-        for (const GateOverride &each : state.overrides)
-            say(u"  overridden: %1: %2"_s.arg(each.gate, each.reason));
-        for (const QString &condition : uncheckedText(state, Wording().language()))
-            say(u"  not checked: "_s + condition);
-        for (const Gate *gate : inconclusiveOf(state))
-            say(u"  inconclusive: %1: %2"_s.arg(gate->nodes.join(u", "), state.gates.at(gate->id).evidence.english()));
+        showEnd(false);
         for (const QString &line : dueTaskLines(*state.plan, state.plan->steps.size()))
             say(u"  "_s + line);
         break;
@@ -420,10 +398,22 @@ void GuidePrinter::showQuestion()
     write(line);
 }
 
-void GuidePrinter::showExperience()
+void GuidePrinter::showEnd(bool isLeftToUndo)
 {
-    for (const GuideText &line : experienceOf(m_rollout->state()))
-        say(u"  "_s + line.english());
+    static const QStringList LeftOut{u"absences"_s, u"confirmed"_s, u"due"_s}; // tasks are printed as in each step
+    const ReportOutline outline =
+        outlineOf(m_rollout->state(), {.utc = m_clock.utc(), .current = isLeftToUndo ? m_rollout : nullptr});
+    for (const ReportOutline::Section &section : outline.sections) {
+        if (LeftOut.contains(section.id))
+            continue;
+        for (const ReportOutline::Line &line : section.lines) {
+            say(u"  "_s + (line.brief.isEmpty() ? line.text : line.brief));
+            for (const QString &command : commandLines(line.commands))
+                sayCommand(u"    "_s + command);
+        }
+    }
+    if (isLeftToUndo && !m_rollout->remainingUndo().empty())
+        say(u"To be guided back: "_s + commandFor(u"rollback"_s));
 }
 
 void GuidePrinter::update(const StepOffer &offer, bool mayAsk)

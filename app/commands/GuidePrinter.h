@@ -50,7 +50,7 @@ private:
     void showQuestion();
     void showComparison();
     void showHold();
-    void showExperience();
+    void showEnd(bool isLeftToUndo);
 
     Terminal m_terminal;
     Form m_form;

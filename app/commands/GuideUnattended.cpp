@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 bool GuideFollow::awaitsWordOnUsers() const
 {
-    const GateStatus *question = m_rollout ? m_rollout->question() : nullptr;
+    const GateStatus *question = m_guide ? rollout()->question() : nullptr;
     return m_isDeserted && question && question->gate.kind == GateKind::NoWorse;
 }
 
@@ -25,18 +25,16 @@ void GuideFollow::endIfDeserted()
         return fail({u"run.unproven"_s, u"it is unknown whether the change works for users, and nobody answers"_s});
     }
     m_unprovenSince.reset();
-    const RunStop *stop = goAhead() ? goAhead()->stop() : nullptr;
-    if (!m_isDeserted || !stop || m_isFinished || m_asked || m_rollout->state().isOver())
+    const RunStop *stop = this->stop();
+    if (!m_isDeserted || !stop || m_isFinished || m_asked || m_guide->state().isOver())
         return;
     const qint64 seconds = stop->since.secsTo(m_clock.utc());
-    const bool isDraining = stop->kind == RunStop::Kind::Held && soak::setsAside(*m_rollout->state().current());
-    const bool needsAnswer = stop->kind == RunStop::Kind::AsksAgain || (stop->isPersonsTurn() && m_rollout->question());
+    const bool isDraining = stop->kind == RunStop::Kind::Held && soak::setsAside(*m_guide->state().current());
+    const bool needsAnswer = stop->kind == RunStop::Kind::AsksAgain || (stop->isPersonsTurn() && rollout()->question());
     if (stop->lasts() ? isDraining && seconds < 300 : !needsAnswer || seconds < 30)
         return;
-    // A backup leaves nothing to protect, and its lock would keep the next night's from running.
-    if (m_rollout->state().plan->kind().isBackup() && !m_rollout->state().openRun())
-        m_session->unlock();
-    if (m_session->isUnlocking())
+    perform({Action::GiveUp});
+    if (m_guide->isUnlocking())
         return;
     m_printer->interrupted();
     fail({u"run.stopped"_s, m_flooded ? u"the run needs a person, and standard input only repeats one line"_s
@@ -45,15 +43,13 @@ void GuideFollow::endIfDeserted()
 
 bool GuideFollow::confirmManual()
 {
-    const GateStatus *question = m_rollout->question();
+    const GateStatus *question = rollout()->question();
     if (!question || question->result.isDoubtful ||
-        (question->gate.kind == GateKind::Confirmed && !soak::holdOf(m_rollout->state()).isEmpty()) ||
-        m_rollout->state().isPaused || m_pasted || m_rollout->isRejected(question->gate.id))
+        (question->gate.kind == GateKind::Confirmed && !soak::holdOf(m_guide->state()).isEmpty()) ||
+        m_guide->state().isPaused || m_pasted || rollout()->isRejected(question->gate.id))
         return false;
     const QString gate = question->gate.id;
-    const Result<void> confirmed = m_rollout->confirm(gate);
-    report(confirmed);
-    return confirmed && (!m_rollout->question() || m_rollout->question()->gate.id != gate);
+    return perform({Action::Confirm, gate}) && (!rollout()->question() || rollout()->question()->gate.id != gate);
 }
 
 } // namespace rollcall

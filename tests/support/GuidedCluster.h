@@ -17,6 +17,8 @@ namespace rollcall::test {
 class GuidedCluster
 {
 public:
+    using Action = ProcedureAction::Kind;
+
     explicit GuidedCluster(int nodes = 2, bool hasLogins = false)
         : bench(nodes,
                 [hasLogins](ClusterFile &file) {
@@ -45,7 +47,7 @@ public:
     std::unique_ptr<GuideSessions> guide;
 
     FakeClock &clock() { return bench.cluster.clock; }
-    GuideSession &session() { return *guide->of(key); }
+    GuideController &session() { return *guide->of(key); }
     QString step() { return session().state().current() ? session().state().current()->id : QString(); }
 
     /// As when the program starts: finds the journals.
@@ -99,9 +101,9 @@ public:
                 continue;
             if (each.gate.kind == GateKind::Confirmed ||
                 (each.gate.kind == GateKind::NoWorse && each.result.isForPerson))
-                EXPECT_TRUE(session().rollout().confirm(each.gate.id));
+                EXPECT_TRUE(session().perform({Action::Confirm, each.gate.id}));
             else if (each.gate.kind == GateKind::Proved)
-                EXPECT_TRUE(session().rollout().prove(each.gate.id, bench.outputFor(each.gate)));
+                EXPECT_TRUE(session().perform({Action::Prove, each.gate.id, bench.outputFor(each.gate)}));
         }
     }
 
@@ -128,7 +130,7 @@ public:
     void giveGoAhead()
     {
         ASSERT_TRUE(isBuiltIn);
-        session().run(session().scope().value());
+        EXPECT_TRUE(session().perform(session().prepare({Action::RunRest}).value()));
     }
 
     /// Lets the run go on until it stops or gets to this step. The simulated cluster acts out what it is sent.
@@ -149,7 +151,7 @@ public:
         bench.cluster.breakUploadsByVersion();
         start();
         runTo(u"app1.soak"_s);
-        for (int i = 0; i < 20 && !session().rollout().setAside(); ++i)
+        for (int i = 0; i < 20 && !session().perform({Action::SetAside}); ++i)
             sweep();
         for (int i = 0; i < 20 && !session().rollout().question(); ++i) {
             sweep();

@@ -37,8 +37,8 @@ GuideActionButton::GuideActionButton(const Theme &theme, RepeatGuard &guard, QWi
 void GuideActionButton::setChoices(std::vector<GuideAction> actions)
 {
     QString waiting;
-    if (actions.front().id.isEmpty())
-        waiting = std::exchange(actions.front(), {u"check"_s, {}, tr("Check Now")}).text;
+    if (actions.front().is(GuideAction::Other::Wait))
+        waiting = std::exchange(actions.front().text, tr("Check Now"));
     // Nothing changes under the pointer; the page calls again within a second.
     if (actions == m_actions || m_primary->isDown() || m_more->menu()->isVisible())
         return;
@@ -51,16 +51,16 @@ void GuideActionButton::setChoices(std::vector<GuideAction> actions)
     m_primary->setText(shown(m_actions.front().text));
     m_more->menu()->clear();
     for (const GuideAction &action : m_actions) {
-        if (action.id == "export"_L1)
+        if (action.is(GuideAction::Other::Export))
             m_more->menu()->addSeparator();
         QAction *entry = m_more->menu()->addAction(shown(action.text), this, [this, action] { want(action); });
-        entry->setObjectName(action.id + u':' + action.subject);
+        entry->setData(QVariant::fromValue(action));
     }
 }
 
 bool GuideActionButton::eventFilter(QObject *, QEvent *event)
 {
-    if (event->type() != QEvent::KeyPress || m_actions.empty() || m_actions.front().id != "confirm"_L1)
+    if (event->type() != QEvent::KeyPress || m_actions.empty() || !m_actions.front().is(ProcedureAction::Kind::Confirm))
         return false;
     const int key = static_cast<QKeyEvent *>(event)->key();
     if (key != Qt::Key_Return && key != Qt::Key_Enter)
@@ -72,7 +72,7 @@ bool GuideActionButton::eventFilter(QObject *, QEvent *event)
 void GuideActionButton::want(const GuideAction &action)
 {
     QMetaObject::invokeMethod(
-        this, [this, action] { Q_EMIT actionWanted(action.id, action.subject); }, Qt::QueuedConnection);
+        this, [this, action] { Q_EMIT actionWanted(action); }, Qt::QueuedConnection);
 }
 
 } // namespace rollcall

@@ -12,7 +12,7 @@ class Label;
 class RepeatGuard;
 
 /// The one primary button of a step, with the other actions in a menu. While there is nothing to do but wait,
-/// it offers `check`, and so keeps the focus.
+/// it offers to check, and so keeps the focus.
 class GuideActionButton final : public QWidget
 {
     Q_OBJECT
@@ -27,7 +27,7 @@ public:
 
 Q_SIGNALS:
     /// From the event loop.
-    void actionWanted(const QString &action, const QString &subject);
+    void actionWanted(const rollcall::GuideAction &action);
     /// Enter leads from step to step, so it must not also vouch for a backup.
     void enterIgnored();
 

@@ -4,10 +4,6 @@
 
 #include "alerts/ClusterAlerts.h"
 #include "guide/plan/ConfigSource.h"
-#include "guide/rollout/Rollback.h"
-#include "guide/rollout/RolloutReport.h"
-#include "guide/rollout/Standing.h"
-#include "guide/rollout/StepAdvice.h"
 #include "ui/guide/GuideActionButton.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
@@ -26,7 +22,10 @@
 #include "ui/widgets/WrapLayout.h"
 
 #include <QAccessible>
+#include <QApplication>
+#include <QClipboard>
 #include <QHBoxLayout>
+#include <QPointer>
 #include <QPushButton>
 
 namespace rollcall {
@@ -53,6 +52,8 @@ GuideMark markOf(Plan::Decision decision)
 GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *parent)
     : Page(context, parent),
       m_guide(guide),
+      m_dialogs(context, guide, *this),
+      m_planning(context, guide, m_draft, m_dialogs, *this),
       m_guard(new RepeatGuard(m_clusters, this)),
       m_column(new SheetColumn(m_theme, this))
 {
@@ -88,15 +89,18 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
         if (m_cluster.isOpen() && !session())
             showPlan();
     });
-    connect(m_sheet, &GuideSheetView::copyWanted, this, &GuidePage::copy);
-    connect(m_sheet, &GuideSheetView::actionWanted, this, &GuidePage::act);
+    connect(m_sheet, &GuideSheetView::copyWanted, this, [this](const QString &command) {
+        QApplication::clipboard()->setText(command);
+        Q_EMIT announced(tr("Copied the command."));
+    });
+    connect(m_sheet, &GuideSheetView::actionWanted, this, &GuidePage::follow);
     connect(m_sheet, &GuideSheetView::ticked, this, [this](const QString &row, bool isTicked) {
         m_isListingKept ? m_draft.choose(row, isTicked) : m_draft.setDone(row, isTicked);
     });
     connect(m_form, &GuideForm::installChosen, this, [this](InstallSettings::Kind kind) {
         InstallSettings install = m_clusters.state(m_cluster)->file->install.value_or(InstallSettings{});
         install.kind = kind;
-        report(m_clusters.setInstall(m_cluster, install));
+        m_dialogs.report(m_clusters.setInstall(m_cluster, install));
         refresh();
     });
 }
@@ -151,10 +155,12 @@ void GuidePage::makeFooter()
         connect(button, &QPushButton::clicked, this, pressed);
         return button;
     };
-    m_pause =
-        add(tr("&Pause"), u"guidePause"_s, tr("No step begins or ends until you resume"), &GuidePage::pauseOrResume);
-    m_rollBack =
-        add(tr("Roll Back…"), u"guideRollBack"_s, tr("Be guided back to where this began"), &GuidePage::rollBack);
+    m_pause = add(tr("&Pause"), u"guidePause"_s, tr("No step begins or ends until you resume"), [this] {
+        m_dialogs.act(
+            {session() && session()->state().isPaused ? ProcedureAction::Kind::Resume : ProcedureAction::Kind::Pause});
+    });
+    m_rollBack = add(tr("Roll Back…"), u"guideRollBack"_s, tr("Be guided back to where this began"),
+                     [this] { m_dialogs.act({ProcedureAction::Kind::RollBack}); });
     // As wide as either of its texts, so that the buttons after it keep their places.
     for (const QString &text : {tr("&Resume"), tr("&Pause")}) {
         m_pause->setText(text);
@@ -162,12 +168,14 @@ void GuidePage::makeFooter()
     }
     m_primary = new GuideActionButton(m_theme, *m_guard, this);
     row->addWidget(m_primary->moreButton());
-    m_export = add(tr("&Export…"), u"guideExport"_s, {}, &GuidePage::exportPlan);
+    m_export = add(tr("&Export…"), u"guideExport"_s, {},
+                   [this] { session() ? m_dialogs.exportReport() : m_planning.exportPlan(); });
     m_try = add(tr("Try on a Copy…"), u"guideTry"_s, tr("Measure the migrations on a backup, away from production"),
-                [this] { changeTrial(u"try"_s); });
+                [this] { m_planning.tryOnCopy(); });
     row->addStretch();
-    m_start = add(tr("Step &by Step"), u"guideStart"_s, {}, [this] { start(false); });
-    m_run = add({}, u"guideRun"_s, {}, [this] { start(true); });
+    m_start =
+        add(tr("Step &by Step"), u"guideStart"_s, {}, [this] { m_dialogs.start(m_draft, m_form->soak(), false); });
+    m_run = add({}, u"guideRun"_s, {}, [this] { m_dialogs.start(m_draft, m_form->soak(), true); });
     m_close = add(tr("&New Procedure"), u"guideClose"_s, tr("Close this report. The journal is kept."),
                   [this] { m_guide.close(m_cluster); });
     for (QPushButton *button : {m_start, m_run, m_close})
@@ -207,7 +215,7 @@ void GuidePage::showCluster(ClusterKey cluster)
 Badge GuidePage::badge(const std::vector<ClusterKey> &clusters) const
 {
     for (const ClusterKey key : clusters) {
-        if (const GuideSession *running = m_guide.of(key); running && running->state().current())
+        if (const GuideController *running = m_guide.of(key); running && running->state().current())
             return {u"%1/%2"_s.arg(running->state().step + 1).arg(running->state().plan->steps.size())};
     }
     return {};
@@ -270,8 +278,9 @@ void GuidePage::resizeEvent(QResizeEvent *event)
     showStep();
 }
 
-void GuidePage::setSummary(GuideMark mark, const QString &text, const QString &detail)
+void GuidePage::setSummary(const GuideSummary &summary)
 {
+    const auto &[mark, text, detail] = summary;
     m_mark->setVisible(mark != GuideMark::None);
     m_mark->setMark(mark);
     // The steps of a procedure are announced with their titles.
@@ -286,7 +295,7 @@ void GuidePage::setSummary(GuideMark mark, const QString &text, const QString &d
 
 void GuidePage::showControls()
 {
-    const GuideSession *running = session();
+    const GuideController *running = session();
     const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
     const bool isUnderWay = running && !isOver;
@@ -302,9 +311,7 @@ void GuidePage::showControls()
     m_start->setVisible(isOpen && !running);
     m_run->setVisible(isOpen && !running);
     m_close->setVisible(isOver);
-    const bool canGoBack =
-        running && (running->state().plan->isRollback() ? running->state().phase == RolloutPhase::Aborted
-                                                        : !stepsToUndo(running->state()).empty());
+    const bool canGoBack = running && running->canRollBack();
     m_rollBack->setVisible(isUnderWay || canGoBack);
     m_rollBack->setEnabled(canGoBack);
     setButtonRole(m_rollBack,
@@ -318,7 +325,7 @@ void GuidePage::showControls()
 
 void GuidePage::refresh()
 {
-    GuideSession *running = session();
+    GuideController *running = session();
     const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
     // Before its button vanishes, or Qt passes the focus on to whatever comes next, such as Abort.
@@ -328,26 +335,26 @@ void GuidePage::refresh()
         m_sheet->setFocus();
     if (!running) {
         m_announced = m_rehearsed = QString();
-        m_named.erase(m_cluster);
+        m_dialogs.forgetName();
     }
     m_isListingKept = m_isListingKept && !running;
     m_isChoosing |= isOver; // the next one is seldom the same
     showControls();
-    QStringList notices = running ? running->troubles() : QStringList();
+    QStringList notices = running ? guide_sections::troubles(*running) : QStringList();
     if (ClusterAlerts *alerts = isOver ? nullptr : m_cluster.alerts())
         notices << alerts->plans().warnings(words::wording().language());
     m_notices->setNotices(notices);
 
     if (!isOpen) {
-        setSummary(GuideMark::None, tr("No cluster is open. The guide leads through upgrades, restarts and "
-                                       "configuration changes, and proves every step."));
+        setSummary({GuideMark::None, tr("No cluster is open. The guide leads through upgrades, restarts and "
+                                        "configuration changes, and proves every step.")});
         m_sheet->setSections({{.rows = {{.id = u"file"_s, .actions = {{u"open"_s, tr("Open a Cluster…")}}}}}});
     } else if (!running) {
         // This leads to showPlan().
         m_draft.setState(m_cluster, m_clusters.state(m_cluster), m_guide.trial(m_cluster), m_guide.rollbacks(m_cluster),
                          m_guide.times());
         if (isVisible() && !m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, cluster()) != m_cluster)
-            readHosts(false);
+            m_planning.readHosts(false);
     } else if (isOver) {
         showReport(*running);
     } else {
@@ -365,7 +372,7 @@ void GuidePage::showPlan()
 {
     if (const bool isCleanUp = m_draft.request().kind().isCleanUp();
         !std::exchange(m_isListingKept, isCleanUp) && isCleanUp) {
-        readHosts(false);
+        m_planning.readHosts(false);
         return m_draft.forgetKept(); // which leads back here
     }
     const ClusterState &state = *m_draft.state();
@@ -382,11 +389,11 @@ void GuidePage::showPlan()
     const QString objection = m_draft.objection();
     const bool isBadTime = m_draft.reason(PlanReason::Kind::NotNow) != nullptr;
     if (m_draft.reason(PlanReason::Kind::NothingToDo))
-        setSummary(GuideMark::Good, objection);
+        setSummary({GuideMark::Good, objection});
     else if (!objection.isEmpty())
-        setSummary(m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection);
+        setSummary({m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection});
     else
-        setSummary(isBadTime ? GuideMark::Bad : markOf(m_draft.decision()), guide_words::verdict(m_draft));
+        setSummary({isBadTime ? GuideMark::Bad : markOf(m_draft.decision()), guide_words::verdict(m_draft)});
     // Only an upgrade that is ready needs no choice.
     m_isChoosing |= !state.isFirstSweep && !m_draft.isChecking() &&
                     (!m_draft.isUpgrade() || (!objection.isEmpty() && m_draft.decision() == Plan::Decision::Refuse) ||
@@ -426,13 +433,13 @@ void GuidePage::showPlan()
     m_sheet->setSections(std::move(sections));
 }
 
-void GuidePage::showProgress(GuideSession &session)
+void GuidePage::showProgress(GuideController &session)
 {
     const RolloutState &state = session.state();
     m_pause->setText(state.isPaused ? tr("&Resume") : tr("&Pause"));
     const QString position = guide_words::position(state.step, state.plan->steps.size());
     m_position->setText(position);
-    sayProgress(session);
+    setSummary(guide_sections::summary(session, *m_clusters.state(m_cluster)));
     const QString announcement =
         state.current() ? tr("%1: %2").arg(position, guide_words::text(state.current()->title)) : m_announced;
     const bool hasMoved = std::exchange(m_announced, announcement) != announcement;
@@ -448,48 +455,8 @@ void GuidePage::showProgress(GuideSession &session)
         focusPrimary();
 }
 
-void GuidePage::sayProgress(const GuideSession &session)
-{
-    const Rollout &rollout = session.rollout();
-    const RolloutState &state = session.state();
-    const QString title = guide_words::text(state.plan->title);
-    if (const RunStop *stop = session.stop(); stop && !state.isPaused) {
-        const bool isBad = stop->kind < RunStop::Kind::Cleared;
-        const QString reason =
-            guide_words::text(stop->kind == RunStop::Kind::Question ? state.plan->title : stop->advice.headline);
-        return setSummary(isBad ? GuideMark::Bad : GuideMark::Warning,
-                          isBad                                   ? tr("The run has stopped. %1").arg(reason)
-                          : stop->kind == RunStop::Kind::Question ? tr("The run waits for your answer.")
-                                                                  : reason,
-                          guide_words::text(usersNow(rollout)));
-    }
-    QStringList parts;
-    if (session.goAhead() && !state.isPaused)
-        parts << (session.goAhead()->isCheckingLogins()
-                      ? tr("Rollcall is trying the logins")
-                      : tr("Rollcall is running the steps, and stops at anything unexpected"));
-    if (const ServingNodes serving = servingNodes(state, *m_clusters.state(m_cluster)); serving.of > 1)
-        parts << tr("nodes serving: %1 of %2").arg(serving.names.size()).arg(serving.of);
-    if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))
-        parts << tr("%1 left").arg(guide_words::range(*left));
-    if (session.goAhead() && areUsersCutOff(rollout))
-        parts << guide_words::text(usersNow(rollout));
-    if (rollout.impact().requests > 0)
-        parts << guide_words::text(rollout.impact().requestsText());
-    std::optional<StepAdvice> hazard = session.isRunning() ? std::nullopt : outageOf(rollout);
-    if (!hazard && !session.isRunning() && !guide_sections::asksWhetherFixed(rollout))
-        hazard = hazardOf(rollout);
-    setSummary(hazard           ? GuideMark::Bad
-               : state.isPaused ? GuideMark::Warning
-                                : GuideMark::Waiting,
-               hazard           ? guide_words::text(hazard->headline)
-               : state.isPaused ? tr("%1 (paused)").arg(title)
-                                : title,
-               parts.join(u" · "_s));
-}
-
 /// Says what the current step waits for, and when that changes.
-void GuidePage::sayConditions(const GuideSession &session, const std::vector<GuideSection> &sections)
+void GuidePage::sayConditions(const GuideController &session, const std::vector<GuideSection> &sections)
 {
     if (!QAccessible::isActive() || !isVisible())
         return;
@@ -522,7 +489,7 @@ void GuidePage::sayConditions(const GuideSession &session, const std::vector<Gui
 
 void GuidePage::showStep()
 {
-    const GuideSession *running = session();
+    const GuideController *running = session();
     if (!running || running->state().isOver() || m_primary->isHidden())
         return;
     const RolloutState &state = running->state();
@@ -555,36 +522,94 @@ void GuidePage::showStep()
                                 m_guide.mayRun(m_cluster));
     if (const GateStatus *question = running->rollout().question(); question && !pasted(question->gate.id).isEmpty())
         std::stable_partition(choices.begin(), choices.end(),
-                              [](const GuideAction &each) { return each.id == "prove"_L1; });
+                              [](const GuideAction &each) { return each.is(ProcedureAction::Kind::Prove); });
     m_primary->setChoices(std::move(choices));
 }
 
-void GuidePage::showReport(const GuideSession &session)
+void GuidePage::showReport(const GuideController &session)
 {
-    const RolloutState &state = session.state();
     m_export->setToolTip(tr("The report as HTML, or as JSON if the file's name ends in .json"));
-    const QString ended = words::moment(state.endedAt);
-    const QString title = guide_words::text(state.plan->title);
-    if (state.phase == RolloutPhase::Aborted)
-        setSummary(GuideMark::Bad,
-                   state.abortReason.isEmpty()
-                       ? tr("Aborted at %1.").arg(ended)
-                       : tr("Aborted at %1: %2").arg(ended, Wording::plain(state.abortReason, 400)),
-                   title);
-    else if (!state.overrides.empty())
-        setSummary(
-            GuideMark::Warning,
-            tr("Complete at %1, with %n overridden condition(s).", nullptr, static_cast<int>(state.overrides.size()))
-                .arg(ended),
-            title);
-    else if (!uncheckedOf(state).empty())
-        setSummary(GuideMark::Unknown, tr("Complete at %1. Some conditions could not be checked.").arg(ended), title);
-    else if (!inconclusiveOf(state).empty())
-        setSummary(GuideMark::Unknown, tr("Complete at %1. At least one comparison was inconclusive.").arg(ended),
-                   title);
+    guide_sections::GuideReport report = guide_sections::report(session.rollout(), m_guide.utc());
+    setSummary(report.summary);
+    m_sheet->setSections(std::move(report.sections));
+}
+
+void GuidePage::follow(const QString &link, const QString &row)
+{
+    if (link == "open"_L1)
+        Q_EMIT openWanted();
+    else if (!m_cluster.isOpen())
+        return;
+    else if (link == "stage"_L1 || link == "finish"_L1)
+        m_draft.setVersion(row);
+    else if (link == "result"_L1)
+        m_planning.openTrial();
+    else if (link == "forget"_L1)
+        m_planning.forgetTrial();
+    else if (link == "continue"_L1)
+        m_dialogs.report(m_guide.resume(m_cluster, row));
+    else if (link == "aside"_L1)
+        m_dialogs.report(m_guide.setAside(row));
+    else if (link == "major"_L1)
+        m_draft.allowUnknownMajor();
+    else if (link == "upgrade-database"_L1 || link == "restore"_L1 || link == "backup"_L1)
+        reveal({.search = link == "backup"_L1 ? link : QString(link + u' ' + row)});
+    else if (link == "kept"_L1)
+        m_planning.askForKept();
+    else if (link == "output"_L1)
+        Q_EMIT announced(m_draft.addOutput(row, m_sheet->fieldText(row)));
+    if (link == "check"_L1)
+        Q_EMIT probeWanted();
+    if (link == "hosts"_L1 || link == "check"_L1)
+        m_planning.readHosts(link == "hosts"_L1);
+}
+
+void GuidePage::act(const GuideAction &action)
+{
+    if (!session())
+        return;
+    if (action.is(ProcedureAction::Kind::Prove))
+        prove(action.subject);
+    else if (const auto *kind = std::get_if<ProcedureAction::Kind>(&action.what))
+        m_dialogs.act({*kind, action.subject});
+    else if (action.is(GuideAction::Other::Rehearse))
+        rehearse(action.subject);
+    else if (action.is(GuideAction::Other::Export))
+        m_dialogs.exportReport();
     else
-        setSummary(GuideMark::Good, tr("Complete at %1. Every condition held.").arg(ended), title);
-    m_sheet->setSections(guide_sections::report(session.rollout(), m_guide.utc()));
+        Q_EMIT probeWanted();
+}
+
+void GuidePage::rehearse(const QString &step)
+{
+    m_rehearsed = step;
+    m_guide.rehearse(m_cluster, [page = QPointer<GuidePage>(this), cluster = m_cluster](const Result<void> &done) {
+        if (!page)
+            return;
+        page->m_dialogs.report(done);
+        if (!done)
+            page->m_rehearsed.clear();
+        page->showStep();
+        if (done && cluster.isOpen()) {
+            speech::say(*page, tr("Done on the built-in cluster."));
+            page->m_clusters.probeNow(cluster, {});
+        }
+    });
+}
+
+void GuidePage::prove(const QString &gate)
+{
+    const QString output = pasted(gate);
+    if (output.trimmed().isEmpty()) {
+        Q_EMIT announced(tr("Paste the output of the command first."));
+        return;
+    }
+    const Result<ProofResult> proof = session()->perform({ProcedureAction::Kind::Prove, gate, output});
+    if (!proof)
+        return m_dialogs.report(proof.error());
+    m_sheet->clearField(gate);
+    m_question->clearField(gate);
+    Q_EMIT announced(guide_words::text(proof.value().evidence));
 }
 
 } // namespace rollcall

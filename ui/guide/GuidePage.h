@@ -2,13 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/Page.h"
-#include "ui/models/GuideDraft.h"
-#include "ui/models/GuideSessions.h"
+#include "ui/guide/DraftActions.h"
 #include "ui/models/GuideSheet.h"
 
 #include <QMap>
-#include <set>
 
 namespace rollcall {
 
@@ -53,45 +50,24 @@ private:
     QString pasted(const QString &gate) const;
     void refresh();
     void showPlan();
-    void showProgress(GuideSession &session);
+    void showProgress(GuideController &session);
     void showStep();
-    void sayProgress(const GuideSession &session);
-    void sayConditions(const GuideSession &session, const std::vector<GuideSection> &sections);
-    void showReport(const GuideSession &session);
-    void setSummary(GuideMark mark, const QString &text, const QString &detail = {});
+    void sayConditions(const GuideController &session, const std::vector<GuideSection> &sections);
+    void showReport(const GuideController &session);
+    void setSummary(const GuideSummary &summary);
 
-    void act(const QString &action, const QString &row);
-    void checkAgain();
-    void changeTrial(const QString &action);
-    /// With `runs`, asks for one go-ahead; otherwise the user goes step by step.
-    void start(bool runs);
-    void runRest();
-    /// A production cluster's name, unless it was typed for this procedure; else empty.
-    QString nameToType() const;
-    /// Keeps a run from beginning another step while a dialog is open. The result lets it go on.
-    std::function<void()> haltRun();
-    void rehearse();
-    void runStep(const QString &action);
-    void stopRun(bool isAbandoned);
+    /// A link or button of the sheet; see GuideSections.h.
+    void follow(const QString &link, const QString &row);
+    void act(const GuideAction &action);
+    void rehearse(const QString &step);
     void prove(const QString &gate);
-    void overrideGate(const QString &gate);
-    void pauseOrResume();
-    void abort();
-    void rollBack();
-    void readHosts(bool mayAsk);
-    /// Shows the script that lists what is kept, and runs it once that is agreed.
-    void askForKept();
-    void exportPlan();
-    void exportReport();
-    void save(const QString &title, const QString &proposed, std::function<QByteArray(const QString &path)> content);
-    void copy(const QString &command);
-    /// Shows an error, if it is one.
-    void report(const Result<void> &result);
     /// Null: no procedure.
-    GuideSession *session() const { return m_guide.of(m_cluster); }
+    GuideController *session() const { return m_guide.of(m_cluster); }
 
     GuideSessions &m_guide;
     GuideDraft m_draft{this};
+    ProcedureDialogs m_dialogs;
+    DraftActions m_planning;
     QString m_announced; ///< the step announced last
     /// The mark of each of its conditions, as announced, and how many buttons it had.
     QMap<QString, std::pair<GuideMark, std::size_t>> m_marks;
@@ -122,7 +98,6 @@ private:
     QString m_rehearsed; ///< the step that was last done on the built-in cluster
     ClusterKey m_hostsRead;
     bool m_isListingKept = false; ///< a clean-up is being drafted
-    std::set<ClusterKey> m_named; ///< whose name was typed for the procedure under way
     bool m_isChoosing = false;    ///< the form is shown
 };
 

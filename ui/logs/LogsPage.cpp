@@ -202,7 +202,7 @@ void LogsPage::showLive()
         for (const Incident &incident : history->openIncidents())
             marks[incident.openedAt.toMSecsSinceEpoch()] = incident.message;
     }
-    if (const GuideSession *session = m_guide ? m_guide->of(m_cluster) : nullptr) {
+    if (const GuideController *session = m_guide ? m_guide->of(m_cluster) : nullptr) {
         const RolloutState &state = session->state();
         for (std::size_t i = 0; i < state.plan->steps.size(); ++i)
             marks[state.times[i].begunAt.toMSecsSinceEpoch()] = guide_words::text(state.plan->steps[i].title);

@@ -27,20 +27,6 @@ QString shown(const QString &text)
     return Wording::plain(text, LongestText);
 }
 
-std::vector<GuideRow> outlineRows(const std::vector<PlanOutline::Line> &lines, GuideMark ofTasks = GuideMark::Waiting)
-{
-    const std::array marks{GuideMark::None, GuideMark::Good, GuideMark::Unknown, GuideMark::Warning, ofTasks};
-    std::vector<GuideRow> rows;
-    for (const PlanOutline::Line &line : lines) {
-        rows.push_back(
-            {.id = line.id, .mark = marks.at(static_cast<std::size_t>(line.tone)), .text = shown(line.text)});
-        std::ranges::transform(line.details, std::back_inserter(rows.back().details), shown);
-        if (!line.sql.isEmpty())
-            rows.back().commands = {{u"database"_s, line.sql}};
-    }
-    return rows;
-}
-
 GuideMark markOf(Check::Result result)
 {
     switch (result) {
@@ -428,6 +414,20 @@ std::vector<GuideSection> plan(const GuideDraft &draft)
     if (draft.prepared() && draft.prepared()->cleanUp)
         return kept(draft);
     return draft.state() && !draft.isChecking() ? PlanSections(draft).make() : std::vector<GuideSection>();
+}
+
+std::vector<GuideRow> outlineRows(const std::vector<PlanOutline::Line> &lines, GuideMark ofTasks)
+{
+    const std::array marks{GuideMark::None, GuideMark::Good, GuideMark::Unknown, GuideMark::Warning, ofTasks};
+    std::vector<GuideRow> rows;
+    for (const PlanOutline::Line &line : lines) {
+        rows.push_back(
+            {.id = line.id, .mark = marks.at(static_cast<std::size_t>(line.tone)), .text = shown(line.text)});
+        std::ranges::transform(line.details, std::back_inserter(rows.back().details), shown);
+        if (!line.sql.isEmpty())
+            rows.back().commands = {{u"database"_s, line.sql}};
+    }
+    return rows;
 }
 
 GuideSection tasks(const ProcedurePlan &steps, std::size_t step)

@@ -53,7 +53,7 @@ QString resultOf(const StepStage &stage, const RolloutState &state)
     return sentences.join(u' ');
 }
 
-GuideSection stages(const GuideSession &session, const QDateTime &utc)
+GuideSection stages(const GuideController &session, const QDateTime &utc)
 {
     const RolloutState &state = session.state();
     const RunStop *stop = session.stop();
@@ -85,7 +85,7 @@ GuideSection stages(const GuideSession &session, const QDateTime &utc)
     return section;
 }
 
-GuideSection now(const GuideSession &session)
+GuideSection now(const GuideController &session)
 {
     const RolloutState &state = session.state();
     const CommandRun *open = state.openRun();
@@ -128,7 +128,7 @@ GuideSection changes(const Rollout &rollout)
     return section;
 }
 
-GuideSection waysOn(const GuideSession &session)
+GuideSection waysOn(const GuideController &session)
 {
     const WayBackNow back = wayBackOf(session.rollout());
     const RunStop *stop = session.stop();
@@ -147,7 +147,7 @@ GuideSection waysOn(const GuideSession &session)
 }
 
 /// Of what a person who does the step would see, what still matters while Rollcall does it.
-bool mattersInRun(const GuideSection &section, const GuideSession &session)
+bool mattersInRun(const GuideSection &section, const GuideController &session)
 {
     static const QStringList Always{u"comparison"_s, u"errors"_s, u"soak"_s};
     const RunStop *stop = session.stop();
@@ -162,7 +162,56 @@ bool mattersInRun(const GuideSection &section, const GuideSession &session)
 
 } // namespace
 
-std::vector<GuideSection> progress(const GuideSession &session, TimePoint at, const QDateTime &utc)
+QStringList troubles(const GuideController &session)
+{
+    QStringList lines;
+    std::ranges::transform(session.troubles(), std::back_inserter(lines), guide_words::text);
+    if (!session.isUnlocking())
+        std::ranges::transform(session.locksLeft(), std::back_inserter(lines), guide_words::text);
+    return lines;
+}
+
+GuideSummary summary(const GuideController &session, const ClusterState &cluster)
+{
+    const Rollout &rollout = session.rollout();
+    const RolloutState &state = session.state();
+    const QString title = guide_words::text(state.plan->title);
+    if (const RunStop *stop = session.stop(); stop && !state.isPaused) {
+        const bool isBad = stop->kind < RunStop::Kind::Cleared;
+        const QString reason =
+            guide_words::text(stop->kind == RunStop::Kind::Question ? state.plan->title : stop->advice.headline);
+        return {isBad ? GuideMark::Bad : GuideMark::Warning,
+                isBad                                   ? GuideProgress::tr("The run has stopped. %1").arg(reason)
+                : stop->kind == RunStop::Kind::Question ? GuideProgress::tr("The run waits for your answer.")
+                                                        : reason,
+                guide_words::text(usersNow(rollout))};
+    }
+    QStringList parts;
+    if (session.goAhead() && !state.isPaused)
+        parts << (session.goAhead()->isCheckingLogins()
+                      ? GuideProgress::tr("Rollcall is trying the logins")
+                      : GuideProgress::tr("Rollcall is running the steps, and stops at anything unexpected"));
+    if (const ServingNodes serving = servingNodes(state, cluster); serving.of > 1)
+        parts << GuideProgress::tr("nodes serving: %1 of %2").arg(serving.names.size()).arg(serving.of);
+    if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))
+        parts << GuideProgress::tr("%1 left").arg(guide_words::range(*left));
+    if (session.goAhead() && areUsersCutOff(rollout))
+        parts << guide_words::text(usersNow(rollout));
+    if (rollout.impact().requests > 0)
+        parts << guide_words::text(rollout.impact().requestsText());
+    std::optional<StepAdvice> hazard = session.isRunning() ? std::nullopt : outageOf(rollout);
+    if (!hazard && !session.isRunning() && !asksWhetherFixed(rollout))
+        hazard = hazardOf(rollout);
+    return {hazard           ? GuideMark::Bad
+            : state.isPaused ? GuideMark::Warning
+                             : GuideMark::Waiting,
+            hazard           ? guide_words::text(hazard->headline)
+            : state.isPaused ? GuideProgress::tr("%1 (paused)").arg(title)
+                             : title,
+            parts.join(u" · "_s)};
+}
+
+std::vector<GuideSection> progress(const GuideController &session, TimePoint at, const QDateTime &utc)
 {
     const Rollout &rollout = session.rollout();
     const RolloutState &state = session.state();

@@ -15,6 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+using Action = ProcedureAction::Kind;
+
 struct GuideRuns
 {
     Q_DECLARE_TR_FUNCTIONS(GuideRuns)
@@ -74,7 +76,7 @@ bool asksWhetherFixed(const Rollout &rollout)
            !soak::holdOf(rollout.state()).isEmpty();
 }
 
-GuideRow transcript(const GuideSession &session, bool isOfAll)
+GuideRow transcript(const GuideController &session, bool isOfAll)
 {
     constexpr qsizetype Longest = 200'000;
     const RolloutState &state = session.state();
@@ -100,7 +102,7 @@ GuideRow transcript(const GuideSession &session, bool isOfAll)
     return row;
 }
 
-bool leadsBack(const GuideSession &session)
+bool leadsBack(const GuideController &session)
 {
     const GateStatus *question = session.rollout().question();
     const RunStop *stop = session.stop();
@@ -113,12 +115,12 @@ bool leadsBack(const GuideSession &session)
 
 /// Those of a step that the user has Rollcall run.
 static void addStepActions(std::vector<GuideAction> &next, std::vector<GuideAction> &others,
-                           const GuideSession &session)
+                           const GuideController &session)
 {
     const RolloutState &state = session.state();
     const StepRunner &runner = session.runner();
     if (session.rollout().canSetAside())
-        next.push_back({u"drain"_s,
+        next.push_back({Action::SetAside,
                         {},
                         state.current()->nodes.isEmpty()
                             ? GuideRuns::tr("Pause the rollout…")
@@ -131,15 +133,16 @@ static void addStepActions(std::vector<GuideAction> &next, std::vector<GuideActi
         const QString again = GuideRuns::tr("Run this step again…");
         if (!offer.isInteractive)
             (offer.isRepeat ? others : next)
-                .push_back({u"run"_s,
+                .push_back({Action::RunStep,
                             {},
                             offer.isRest ? GuideRuns::tr("Run the remaining commands…")
                             : hasRun     ? again
                             : isOneHost  ? GuideRuns::tr("Run on %1…").arg(Wording::plain(host, 24))
                                          : GuideRuns::tr("Run this step…")});
         if (offer.isRest)
-            others.push_back({u"rerun"_s, {}, again});
-        (offer.isInteractive ? next : others).push_back({u"terminal"_s, {}, GuideRuns::tr("Run in a terminal…")});
+            others.push_back({Action::RunStepAgain, {}, again});
+        (offer.isInteractive ? next : others)
+            .push_back({Action::RunInTerminal, {}, GuideRuns::tr("Run in a terminal…")});
     }
 }
 
@@ -152,17 +155,17 @@ static void addAnswers(std::vector<GuideAction> &next, std::vector<GuideAction> 
     const bool isOfVersion = question->gate.kind == GateKind::Version && question->result.isDoubtful;
     if (!rollout.state().isPaused) // a yes against what is seen should not be one key away
         (question->result.isDoubtful ? next : others)
-            .push_back({u"deny"_s, gate, GuideRuns::tr("No, or don't know: pause")});
+            .push_back({Action::Pause, gate, GuideRuns::tr("No, or don't know: pause")});
     if (!rollout.isRejected(gate))
-        next.push_back({u"confirm"_s, gate,
+        next.push_back({Action::Confirm, gate,
                         asksWhetherFixed(rollout) ? GuideRuns::tr("The cause is fixed")
                         : isOfVersion             ? GuideRuns::tr("Keep this version")
                                                   : confirmationOf(question->gate, *rollout.state().current())});
     if (question->gate.takesOutput())
-        next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
+        next.push_back({Action::Prove, gate, GuideRuns::tr("Check the output")});
 }
 
-std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse, bool mayRun)
+std::vector<GuideAction> actions(const GuideController &session, bool canRehearse, bool mayRun)
 {
     const RolloutState &state = session.state();
     const Rollout &rollout = session.rollout();
@@ -171,37 +174,38 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse, 
     std::vector<GuideAction> next; // whichever comes first leads on
     std::vector<GuideAction> others;
     if (state.isPaused)
-        next.push_back({u"resume"_s, {}, GuideRuns::tr("Resume")});
+        next.push_back({Action::Resume, {}, GuideRuns::tr("Resume")});
     std::vector<GuideAction> &ofCommand = session.isRunning() ? others : next;
     if (runner.isFollowing() && !runner.isCancelling())
-        ofCommand.push_back({u"cancel"_s, {}, GuideRuns::tr("Stop the command…"), false});
+        ofCommand.push_back({Action::Cancel, {}, GuideRuns::tr("Stop the command…"), false});
     if (state.openRun() && (runner.isCancelling() || !runner.trouble().isEmpty()))
-        ofCommand.push_back({u"abandon"_s, {}, GuideRuns::tr("Stop waiting…"), false});
+        ofCommand.push_back({Action::Abandon, {}, GuideRuns::tr("Stop waiting…"), false});
     if (stop && stop->lasts() && stop->kind != RunStop::Kind::Held)
-        next.push_back({u"go-on"_s, {}, stop->needsRetry() ? GuideRuns::tr("Try Again") : GuideRuns::tr("Go On")});
+        next.push_back({Action::GoOn, {}, stop->needsRetry() ? GuideRuns::tr("Try Again") : GuideRuns::tr("Go On")});
     if (const bool isAskedAgain = stop && stop->kind == RunStop::Kind::AsksAgain;
         isAskedAgain || (mayRun && !session.goAhead()))
-        (isAskedAgain ? next : others).push_back({u"run-all"_s, {}, GuideRuns::tr("Run the Remaining Steps…")});
+        (isAskedAgain ? next : others).push_back({Action::RunRest, {}, GuideRuns::tr("Run the Remaining Steps…")});
     if (!session.isRunning()) {
         addStepActions(next, others, session);
         if (canRehearse && state.phase == RolloutPhase::Working && rollout.unsafeGates().empty())
-            next.push_back({u"rehearse"_s, state.current()->id, GuideRuns::tr("Do it in the rehearsal")});
+            next.push_back(
+                {GuideAction::Other::Rehearse, state.current()->id, GuideRuns::tr("Do it in the rehearsal")});
     }
     if (!session.isRunning() || asksWhetherFixed(rollout))
         addAnswers(next, others, rollout);
     for (const GateStatus &each : rollout.gates()) {
         if (rollout.awaits(each))
-            others.push_back({u"override"_s, each.gate.id,
+            others.push_back({Action::Override, each.gate.id,
                               GuideRuns::tr("Override “%1”…").arg(Wording::plain(guide_words::gate(each.gate), 60))});
     }
     if (next.empty())
-        next.push_back({{}, {}, GuideRuns::tr("Waiting")});
+        next.push_back({GuideAction::Other::Wait, {}, GuideRuns::tr("Waiting")});
     next.front().mayLead &= !leadsBack(session);
     std::ranges::move(others, std::back_inserter(next));
     if (session.goAhead())
-        next.push_back({u"by-hand"_s, {}, GuideRuns::tr("Go On Step by Step")});
-    next.push_back({u"export"_s, {}, GuideRuns::tr("Export…")});
-    next.push_back({u"abort"_s, {}, GuideRuns::tr("Abort…")});
+        next.push_back({Action::ByHand, {}, GuideRuns::tr("Go On Step by Step")});
+    next.push_back({GuideAction::Other::Export, {}, GuideRuns::tr("Export…")});
+    next.push_back({Action::Abort, {}, GuideRuns::tr("Abort…")});
     return next;
 }
 

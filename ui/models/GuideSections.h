@@ -16,6 +16,7 @@ namespace rollcall::guide_sections {
 std::vector<GuideSection> plan(const GuideDraft &draft);
 /// The same for a clean-up: its list. Actions: `kept`, `hosts`, `check` and `output`. Ticks of its items.
 std::vector<GuideSection> kept(const GuideDraft &draft);
+std::vector<GuideRow> outlineRows(const std::vector<PlanOutline::Line> &lines, GuideMark ofTasks = GuideMark::Waiting);
 /// The tasks that are due at a step, or after the last. It may have no rows.
 GuideSection tasks(const ProcedurePlan &steps, std::size_t step);
 
@@ -31,30 +32,32 @@ GuideSection outlook(const ProcedurePlan &plan, const ClusterState &cluster, boo
 /// Steps from that one on, with their commands. Folded.
 GuideSection stepsFrom(const ProcedurePlan &plan, std::size_t first, const QString &heading);
 
+/// What cannot be written here, and the locks that were left on hosts.
+QStringList troubles(const GuideController &session);
+GuideSummary summary(const GuideController &session, const ClusterState &cluster);
 /// A procedure in progress: its stages, the current step or why its run has stopped, and the way back. `now` is for
 /// ages.
-std::vector<GuideSection> progress(const GuideSession &session, TimePoint now, const QDateTime &utc);
+std::vector<GuideSection> progress(const GuideController &session, TimePoint now, const QDateTime &utc);
 /// The current step, for somebody who does it. `isRunnable`: they need not read its commands in order to type them.
 std::vector<GuideSection> step(const Rollout &rollout, TimePoint now, bool isRunnable = false);
 /// Adds to those sections how the new compares with the old, and why it is on hold.
 void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout);
 /// What has run for the current step, or for all. Without a text if nothing has.
-GuideRow transcript(const GuideSession &session, bool isOfAll);
+GuideRow transcript(const GuideController &session, bool isOfAll);
 
-/// What can be done now; the first is the primary action. `resume`, `go-on`, `run-all`, `by-hand`, `run`, `rerun`,
-/// `terminal`, `cancel`, `abandon`, `rehearse`, `drain`, `export`, `abort`; on gates `prove`, `confirm`, `deny`,
-/// `override`.
-std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse, bool mayRun = false);
+/// What can be done now; the first is the primary action.
+std::vector<GuideAction> actions(const GuideController &session, bool canRehearse, bool mayRun = false);
 /// Whether going back is the likeliest way on.
-bool leadsBack(const GuideSession &session);
+bool leadsBack(const GuideController &session);
 
-/// After the end: what is left to be undone, what was not proven, and how long each node was away.
-std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc);
+struct GuideReport
+{
+    GuideSummary summary;
+    std::vector<GuideSection> sections = {};
+};
+/// After the end. Action: `restore`; the row is a dump.
+GuideReport report(const Rollout &rollout, const QDateTime &utc);
 
-/// What would have to be undone now, last step first.
-std::vector<GuideRow> undo(const Rollout &rollout);
-/// What that would not bring back. It may have no rows.
-GuideSection losses(const Rollout &rollout);
 /// Whether a hold has drained its node, and the choice is between going on and rolling back.
 bool asksWhetherFixed(const Rollout &rollout);
 

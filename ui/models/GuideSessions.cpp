@@ -78,6 +78,10 @@ GuideSessions::GuideSessions(OpenClusters &clusters, Clock &clock, Places places
         if (!isOver)
             search(); // it can be continued once the cluster is open again
     });
+    connect(&clusters, &OpenClusters::changed, this, [this](ClusterKey cluster) {
+        if (GuideController *session = of(cluster))
+            session->observe();
+    });
     connect(&clusters, &OpenClusters::opened, this, &GuideSessions::changed);
     search();
 }
@@ -114,7 +118,7 @@ void GuideSessions::announceAll()
         Q_EMIT changed(cluster);
 }
 
-GuideSession *GuideSessions::of(ClusterKey cluster) const
+GuideController *GuideSessions::of(ClusterKey cluster) const
 {
     const auto session = m_sessions.find(cluster);
     return session == m_sessions.end() ? nullptr : session->second.get();
@@ -122,7 +126,7 @@ GuideSession *GuideSessions::of(ClusterKey cluster) const
 
 const GuideSessions::Interrupted *GuideSessions::interrupted(ClusterKey cluster) const
 {
-    const GuideSession *session = of(cluster);
+    const GuideController *session = of(cluster);
     if (!m_clusters.contains(cluster) || (session && !session->state().isOver()))
         return nullptr;
     const ClusterStatePtr state = m_clusters.state(cluster);
@@ -144,10 +148,30 @@ Result<void> GuideSessions::resume(ClusterKey cluster, const QString &journal)
     return open(cluster, {.journal = journal});
 }
 
-Result<void> GuideSessions::rollBack(ClusterKey cluster)
+RolloutSession::Cluster GuideSessions::accessTo(ClusterKey cluster)
 {
-    Result<RolloutSession::Options> back = of(cluster)->turnBack();
-    return back ? open(cluster, std::move(back).value()) : back.error();
+    OpenClusters &clusters = m_clusters;
+    RolloutSession::Cluster access;
+    access.state = [&clusters, cluster] { return clusters.state(cluster); };
+    access.expect = [&clusters, cluster](const PlannedWork &work) {
+        if (clusters.contains(cluster))
+            clusters.expect(cluster, work);
+    };
+    access.probeNow = [&clusters, cluster](TargetId target) {
+        if (clusters.whyNotAsked(cluster).isEmpty())
+            clusters.probeNow(cluster, target);
+    };
+    access.testNow = [&clusters, cluster] {
+        if (clusters.whyNotAsked(cluster).isEmpty())
+            clusters.testNow(cluster);
+    };
+    access.withoutSecrets = [&clusters, cluster](const QString &text) {
+        return clusters.contains(cluster) ? clusters.withoutSecrets(cluster, text) : text;
+    };
+    access.rehearse = [this](const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done) {
+        RehearsalSender{.send = m_rehearsal.send, .done = std::move(done)}.run(rehearsalOf(plan, step));
+    };
+    return access;
 }
 
 Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options options)
@@ -158,22 +182,25 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
     options.language = words::wording().language();
     if (const QString path = m_clusters.path(cluster); options.isRehearsal || !path.isEmpty())
         options.clusterFile = options.isRehearsal ? u"--demo"_s : path;
-    Result<std::unique_ptr<GuideSession>> opened = GuideSession::open(
-        m_clusters, cluster, m_clock, std::move(options),
-        [this](const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done) {
-            RehearsalSender{.send = m_rehearsal.send, .done = std::move(done)}.run(rehearsalOf(plan, step));
-        });
+    Result<std::unique_ptr<GuideController>> opened = GuideController::open(accessTo(cluster), m_clock, options);
     if (!opened)
         return opened.error();
     forget(journal);
     // The earlier one first: its end takes back what the watch was told.
-    if (const GuideSession *earlier = of(cluster))
+    if (const GuideController *earlier = of(cluster))
         m_times.insert(m_times.begin(), pastTimesOf(earlier->state()));
     retire(cluster);
-    GuideSession &session = *m_sessions.emplace(cluster, std::move(opened).value()).first->second;
-    connect(&session, &GuideSession::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
-    if (const std::optional<PastRollback> rollback = pastRollbackOf(session.state()))
-        m_rollbacks.insert(m_rollbacks.begin(), *rollback);
+    GuideController &session = *m_sessions.emplace(cluster, std::move(opened).value()).first->second;
+    connect(&session, &GuideController::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
+    const auto noteRollback = [this, &session] {
+        if (const std::optional<PastRollback> rollback = pastRollbackOf(session.state()))
+            m_rollbacks.insert(m_rollbacks.begin(), *rollback);
+    };
+    connect(&session, &GuideController::turned, this, [this, noteRollback](const RolloutState &former) {
+        m_times.insert(m_times.begin(), pastTimesOf(former));
+        noteRollback();
+    });
+    noteRollback();
     // Not only with the next answer: what is known already may be enough.
     session.observe();
     Q_EMIT changed(cluster);
@@ -202,7 +229,7 @@ void GuideSessions::forget(const QString &journal)
 
 void GuideSessions::close(ClusterKey cluster)
 {
-    const GuideSession *session = of(cluster);
+    const GuideController *session = of(cluster);
     if (!session || !session->state().isOver())
         return;
     m_times.insert(m_times.begin(), pastTimesOf(session->state()));
@@ -215,10 +242,10 @@ void GuideSessions::retire(ClusterKey cluster)
     auto entry = m_sessions.extract(cluster);
     if (!entry || !entry.mapped()->isUnlocking())
         return;
-    GuideSession *session = entry.mapped().release();
+    GuideController *session = entry.mapped().release();
     session->setParent(this);
     session->disconnect(this);
-    connect(session, &GuideSession::changed, this, [session] {
+    connect(session, &GuideController::changed, this, [session] {
         if (!session->isUnlocking())
             session->deleteLater();
     });
@@ -235,7 +262,7 @@ bool GuideSessions::mayRun(ClusterKey cluster) const
 
 QString GuideSessions::resumeCommand(ClusterKey cluster) const
 {
-    const GuideSession *session = of(cluster);
+    const GuideController *session = of(cluster);
     if (!session || !session->goAhead() || session->state().isOver())
         return {};
     const QString path = m_clusters.path(cluster);
@@ -252,7 +279,7 @@ void GuideSessions::endRuns()
         if (const QString command = resumeCommand(cluster); !command.isEmpty()) {
             QTextStream(stderr) << "rollcall: no further step begins; to go on: " << Wording::plain(command, 4000)
                                 << '\n';
-            session->endRun(true);
+            std::ignore = session->perform({ProcedureAction::Kind::Leave});
         }
     }
 }
@@ -289,7 +316,7 @@ Result<void> GuideSessions::keepTrial(const QString &path, const std::optional<T
 
 QStringList GuideSessions::rehearsal(ClusterKey cluster) const
 {
-    const GuideSession *session = of(cluster);
+    const GuideController *session = of(cluster);
     if (!session || !session->state().current() || !isRehearsal(cluster))
         return {};
     return rehearsalOf(*session->state().plan, *session->state().current());

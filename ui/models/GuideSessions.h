@@ -4,8 +4,9 @@
 
 #include "guide/plan/Pace.h"
 #include "guide/plan/VersionOffers.h"
+#include "guide/run/GuideController.h"
 #include "trial/TrialResult.h"
-#include "ui/models/GuideSession.h"
+#include "ui/models/OpenClusters.h"
 
 #include <functional>
 #include <map>
@@ -52,7 +53,7 @@ public:
     ~GuideSessions() override;
 
     /// The cluster's procedure, also after its end until close(). Null: none.
-    GuideSession *of(ClusterKey cluster) const;
+    GuideController *of(ClusterKey cluster) const;
     /// The latest interrupted procedure of a cluster with this name and these nodes. Null: none, or one is in progress.
     const Interrupted *interrupted(ClusterKey cluster) const;
     /// Searches the journals anew, and tells whether this cluster has an interrupted procedure. It need not be open.
@@ -64,8 +65,6 @@ public:
     Result<void> start(ClusterKey cluster, ProcedurePlan plan, Milliseconds soak);
     /// Continues the interrupted procedure, or one from a journal that a colleague has passed on.
     Result<void> resume(ClusterKey cluster, const QString &journal);
-    /// Ends the cluster's procedure and begins its way back.
-    Result<void> rollBack(ClusterKey cluster);
     /// No longer offers this journal, now or after a restart. The file is kept under another name.
     Result<void> setAside(const QString &journal);
     /// Forgets a procedure that is over.
@@ -110,6 +109,7 @@ Q_SIGNALS:
 private:
     void search(std::function<void()> done = {});
     Result<void> open(ClusterKey cluster, RolloutSession::Options options);
+    RolloutSession::Cluster accessTo(ClusterKey cluster);
     /// Takes the cluster's session away, but lets it finish removing its locks.
     void retire(ClusterKey cluster);
     void forget(const QString &journal);
@@ -119,7 +119,7 @@ private:
     Clock &m_clock;
     Places m_places;
     Rehearsal m_rehearsal;
-    std::map<ClusterKey, std::unique_ptr<GuideSession>> m_sessions;
+    std::map<ClusterKey, std::unique_ptr<GuideController>> m_sessions;
     std::vector<Interrupted> m_interrupted; ///< latest first
     std::vector<PastRollback> m_rollbacks;
     std::vector<PastTimes> m_times;

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/procedure/Procedure.h"
+#include "guide/run/ProcedureAction.h"
 
 #include <QString>
 #include <QStringList>
 #include <optional>
+#include <variant>
 #include <vector>
 
 namespace rollcall {
@@ -79,14 +80,27 @@ struct GuideSection
     bool operator==(const GuideSection &) const = default;
 };
 
+/// What stands at the top of the page.
+struct GuideSummary
+{
+    GuideMark mark = GuideMark::None;
+    QString text = {};
+    QString detail = {};
+};
+
 /// Something that can be done in the current step.
 struct GuideAction
 {
-    QString id;      ///< empty: there is nothing to do but wait
+    /// What leaves the procedure as it is.
+    enum class Other { Wait, Rehearse, Export };
+    using What = std::variant<Other, ProcedureAction::Kind>;
+
+    What what;
     QString subject; ///< a gate or a step
     QString text;
     bool mayLead = true; ///< false: its button is not filled, also if it comes first
 
+    bool is(What other) const { return what == other; }
     bool operator==(const GuideAction &) const = default;
 };
 

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The guide page during a procedure and after it.
 #include "guide/rollout/MigrationProgress.h"
+#include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/Rollback.h"
-#include "guide/rollout/RolloutReport.h"
-#include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Comparison.h"
@@ -39,17 +38,6 @@ GuideMark markOf(const GateResult &result)
         return GuideMark::Unknown;
     }
     return GuideMark::Unknown;
-}
-
-QString overrideLine(const GateOverride &override)
-{
-    return GuideSections::tr("Overridden by %1 at %2: %3")
-        .arg(Wording::plain(override.by, 80), words::moment(override.utc), Wording::plain(override.reason, 1000));
-}
-
-GuideRow undoRow(const ProcedureStep &step)
-{
-    return {.text = guide_words::text(step.back.text), .commands = step.back.commands};
 }
 
 class StepSections
@@ -240,7 +228,7 @@ private:
         GuideSection section{.id = u"back"_s, .heading = GuideSections::tr("How to undo this step"), .isFolded = true};
         if (m_step.back.text.isEmpty())
             return section;
-        section.rows.push_back(undoRow(m_step));
+        section.rows.push_back({.text = guide_words::text(m_step.back.text), .commands = m_step.back.commands});
         if (!m_step.back.lost.isEmpty())
             section.rows.push_back({.mark = GuideMark::Warning,
                                     .text = GuideSections::tr("What undoing does not bring back"),
@@ -255,81 +243,21 @@ private:
     TimePoint m_now;
 };
 
-/// To be visible to the end.
-GuideSection overrides(const RolloutState &state)
+ReportOutline::Options outlineOptions(const Rollout &rollout, const QDateTime &utc)
 {
-    GuideSection section{.id = u"overrides"_s, .isCondition = true};
-    for (const GateOverride &each : state.overrides) {
-        const Gate *gate = state.plan->gate(each.gate);
-        section.rows.push_back({.mark = GuideMark::Warning,
-                                .text = gate ? guide_words::gate(*gate) : Wording::plain(each.gate),
-                                .details = {overrideLine(each)}});
-    }
-    section.heading = GuideSections::tr("Overridden (%1)").arg(section.rows.size());
-    return section;
+    return {utc, words::wording(), &rollout, [](const QDateTime &time) { return words::moment(time); }};
 }
 
-GuideSection onlyConfirmed(const RolloutState &state)
+GuideSection sectionOf(const ReportOutline::Section &outlined)
 {
-    GuideSection section{.id = u"confirmed"_s, .isFolded = true};
-    for (const auto &[id, memory] : state.gates) {
-        const Gate *gate = state.plan->gate(id);
-        const auto statement = state.statements.find(id);
-        if (!gate || memory.verdict != Verdict::Holds || memory.isProven || statement == state.statements.end() ||
-            statement->second.isWaiver)
-            continue;
-        section.rows.push_back(
-            {.mark = GuideMark::Good,
-             .text = guide_words::gate(*gate),
-             .details = {GuideSections::tr("By %1 at %2")
-                             .arg(Wording::plain(statement->second.by, 80), words::moment(statement->second.utc))}});
-    }
-    section.heading = GuideSections::tr("Confirmed by people, not proven (%1)").arg(section.rows.size());
-    return section;
-}
-
-GuideSection results(const RolloutState &state)
-{
-    GuideSection section{.id = u"results"_s, .heading = GuideSections::tr("What was compared")};
-    for (const GuideText &result : provenResults(state))
-        section.rows.push_back({.text = guide_words::text(result)});
-    return section;
-}
-
-GuideSection unchecked(const RolloutState &state)
-{
-    GuideSection section{.id = u"unchecked"_s,
-                         .heading = GuideSections::tr("Not checked, because Rollcall could not see it")};
-    for (const QString &condition : uncheckedText(state, words::wording().language()))
-        section.rows.push_back({.mark = GuideMark::Unknown, .text = condition});
-    return section;
-}
-
-GuideSection inconclusive(const RolloutState &state)
-{
-    GuideSection section{.id = u"inconclusive"_s};
-    for (const Gate *gate : inconclusiveOf(state))
-        section.rows.push_back({.mark = GuideMark::Unknown,
-                                .text = guide_words::gate(*gate),
-                                .details = {guide_words::text(state.gates.at(gate->id).evidence)}});
-    section.heading = GuideSections::tr("Inconclusive comparisons (%1)").arg(section.rows.size());
-    section.isFolded = section.rows.size() > 3;
-    return section;
-}
-
-GuideSection absences(const RolloutState &state, const QDateTime &utc)
-{
-    GuideSection section{.id = u"absences"_s, .heading = GuideSections::tr("How long each node was away")};
-    for (const NodeAbsence &each : absencesOf(state, utc)) {
-        const QString out = words::wording().duration(each.outOfProxy);
-        const QString down = words::wording().duration(each.down);
-        section.rows.push_back(
-            {.mark = each.isOver ? GuideMark::Good : GuideMark::Warning,
-             .text = each.isOver ? GuideSections::tr("%1: out of the proxy for %2, stopped for %3")
-                                       .arg(Wording::plain(each.node, 64), out, down)
-                                 : GuideSections::tr("%1: still away. Out of the proxy for %2 so far, stopped for %3")
-                                       .arg(Wording::plain(each.node, 64), out, down)});
-    }
+    GuideSection section{.id = outlined.id,
+                         .heading = outlined.heading,
+                         .rows = outlineRows({outlined.lines.begin(), outlined.lines.end()}),
+                         .isFolded = outlined.id == "confirmed"_L1 ||
+                                     (outlined.id == "inconclusive"_L1 && outlined.lines.size() > 3),
+                         .isCondition = outlined.id == "overrides"_L1};
+    for (std::size_t i = 0; i < outlined.lines.size(); ++i)
+        std::ranges::copy(outlined.lines[i].commands, std::back_inserter(section.rows[i].commands));
     return section;
 }
 
@@ -378,56 +306,28 @@ std::vector<GuideSection> step(const Rollout &rollout, TimePoint now, bool isRun
     std::vector<GuideSection> sections = StepSections(rollout, now, isRunnable).make();
     addComparison(sections, rollout);
     if (!rollout.state().overrides.empty())
-        sections.push_back(overrides(rollout.state()));
+        sections.push_back(sectionOf(overridesOf(rollout.state(), outlineOptions(rollout, {}))));
     return sections;
 }
 
-std::vector<GuideRow> undo(const Rollout &rollout)
+GuideReport report(const Rollout &rollout, const QDateTime &utc)
 {
-    std::vector<GuideRow> rows;
-    for (const ProcedureStep *step : rollout.remainingUndo())
-        rows.push_back(undoRow(*step));
-    return rows;
-}
-
-GuideSection losses(const Rollout &rollout)
-{
-    GuideSection section{.id = u"losses"_s, .heading = GuideSections::tr("What undoing does not bring back")};
-    for (const GuideText &loss : lossesOf(rollout.state(), rollout.cluster()))
-        section.rows.push_back({.mark = GuideMark::Warning, .text = guide_words::text(loss)});
-    return section;
-}
-
-std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
-{
+    static constexpr std::array Marks{GuideMark::Good, GuideMark::Unknown, GuideMark::Warning, GuideMark::Bad,
+                                      GuideMark::Waiting};
     const RolloutState &state = rollout.state();
-    std::vector<GuideSection> sections{{.id = u"experience"_s, .heading = GuideSections::tr("What users experienced")}};
-    for (const GuideText &line : experienceOf(state))
-        sections.front().rows.push_back({.text = guide_words::text(line)});
+    const ReportOutline outline = outlineOf(state, outlineOptions(rollout, utc));
+    GuideReport report{
+        {Marks.at(static_cast<std::size_t>(outline.verdict)), outline.headline, guide_words::text(state.plan->title)}};
+    std::ranges::transform(outline.sections, std::back_inserter(report.sections), sectionOf);
     if (const std::optional<DumpOffer> offer = dumpOfferOf(state))
-        sections.push_back({.id = u"dump"_s,
-                            .rows = {{.id = offer->path,
-                                      .text = guide_words::text(offer->text),
-                                      .details = {Wording::plain(offer->path, 300)},
-                                      .actions = {{u"restore"_s, GuideSections::tr("Plan the Restore")}}}}});
-    if (GuideSection due = tasks(*state.plan, state.plan->steps.size());
-        state.phase == RolloutPhase::Completed && !due.rows.empty())
-        sections.push_back(std::move(due));
-    if (state.phase == RolloutPhase::Aborted && state.plan->request.undo.isEmpty()) {
-        sections.push_back({.id = u"undo"_s,
-                            .heading = GuideSections::tr("Still to be undone, in this order"),
-                            .rows = undo(rollout)});
-        if (sections.back().rows.empty())
-            sections.back().rows.push_back({.mark = GuideMark::Good, .text = GuideSections::tr("Nothing.")});
-        if (GuideSection lost = losses(rollout); !lost.rows.empty())
-            sections.push_back(std::move(lost));
-    }
-    for (GuideSection &section : std::array{overrides(state), absences(state, utc), results(state), unchecked(state),
-                                            inconclusive(state), onlyConfirmed(state), course(state)}) {
-        if (!section.rows.empty())
-            sections.push_back(std::move(section));
-    }
-    return sections;
+        report.sections.insert(report.sections.begin() + 1,
+                               {.id = u"dump"_s,
+                                .rows = {{.id = offer->path,
+                                          .text = guide_words::text(offer->text),
+                                          .details = {Wording::plain(offer->path, 300)},
+                                          .actions = {{u"restore"_s, GuideSections::tr("Plan the Restore")}}}}});
+    report.sections.push_back(course(state));
+    return report;
 }
 
 } // namespace rollcall::guide_sections

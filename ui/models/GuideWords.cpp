@@ -10,6 +10,7 @@
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <array>
 
 namespace rollcall::guide_words {
@@ -129,6 +130,12 @@ QString procedure(const QString &id)
 QString strategy(const QString &id)
 {
     return named(Strategies, id);
+}
+
+QString inFileName(QString text)
+{
+    static const QRegularExpression others(u"[^\\w.-]+"_s, QRegularExpression::UseUnicodePropertiesOption);
+    return text.replace(others, u"-"_s).left(60);
 }
 
 QString gate(const Gate &gate)

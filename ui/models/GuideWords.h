@@ -24,6 +24,8 @@ QString gate(const Gate &gate);
 QString verdict(const GuideDraft &draft);
 /// `Step 7 of 23`
 QString position(std::size_t step, std::size_t count);
+/// The text as part of a file's name.
+QString inFileName(QString text);
 /// `10 to 15 min`
 QString range(const TimeRange &range);
 

@@ -121,7 +121,7 @@ void ProblemCard::refresh(ClusterKey cluster)
 
 void ProblemCard::showSheet(ProblemSheet sheet)
 {
-    const GuideSession *session = m_sessions && !m_clusters.isRecorded() ? m_sessions->of(m_cluster) : nullptr;
+    const GuideController *session = m_sessions && !m_clusters.isRecorded() ? m_sessions->of(m_cluster) : nullptr;
     if (session && !session->state().isOver() &&
         (m_problem->cause().code == Code::UpgradeHeld || m_problem->cause().code == Code::UpgradeStopped))
         sheet.leadToOwnGuide();

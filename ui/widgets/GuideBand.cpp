@@ -34,7 +34,7 @@ GuideBand::GuideBand(OpenClusters &clusters, const Theme &theme, GuideSessions *
 
 std::pair<QString, QString> GuideBand::stepOf(ClusterKey cluster) const
 {
-    const GuideSession *session = m_guide && cluster.isValid() ? m_guide->of(cluster) : nullptr;
+    const GuideController *session = m_guide && cluster.isValid() ? m_guide->of(cluster) : nullptr;
     if (!session || !session->state().current())
         return {};
     const RolloutState &state = session->state();

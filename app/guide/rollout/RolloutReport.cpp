@@ -6,6 +6,7 @@
 #include "guide/gates/GateWording.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/HostLock.h"
+#include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Hold.h"
 #include "health/wording/Phrases.h"
@@ -145,21 +146,23 @@ QJsonArray runsJson(const RolloutState &state, const ProcedureStep &step)
 class Page
 {
 public:
-    Page(const RolloutState &state, const QDateTime &utc, const Wording::Language &language)
-        : m_state(state), m_utc(utc), m_language(language), m_phrases(language, nullptr)
+    Page(const RolloutState &state, const QDateTime &utc, const Wording &wording)
+        : m_state(state), m_utc(utc), m_wording(wording), m_language(wording.language()), m_phrases(m_language, nullptr)
     {}
 
     QString html()
     {
-        m_page.title(m_state.plan->title.in(m_language), outcome());
+        const ReportOutline outline = outlineOf(m_state, {.utc = m_utc, .wording = m_wording});
+        m_page.title(m_state.plan->title.in(m_language), outline.headline);
         facts();
-        m_page.heading(say(QT_TRANSLATE_NOOP("Wording", "What users experienced")));
-        QStringList lines;
-        for (const GuideText &line : experienceOf(m_state))
-            lines.append(line.in(m_language));
-        m_page.list(lines);
-        overrides();
-        absences();
+        for (const ReportOutline::Section &section : outline.sections) {
+            std::vector<HtmlWriter::Instruction> items;
+            items.reserve(section.lines.size());
+            for (const ReportOutline::Line &line : section.lines)
+                items.push_back({line.text, line.sql, line.details});
+            m_page.heading(section.heading);
+            m_page.instructions(items, HtmlWriter::Order::Loose);
+        }
         steps();
         return m_page.finished();
     }
@@ -167,19 +170,6 @@ public:
 private:
     QString say(const char *text, Arguments arguments = {}) const { return m_phrases.say({text}, arguments); }
     QString time(const QDateTime &utc) const { return utc.isValid() ? reportTime(utc) + u" UTC"_s : u"–"_s; }
-    QString outcome() const
-    {
-        if (m_state.phase == RolloutPhase::Aborted)
-            return say(QT_TRANSLATE_NOOP("Wording", "Aborted at {time}: {reason}"),
-                       {{"time", time(m_state.endedAt)},
-                        {"reason", m_state.abortReason.isEmpty() ? u"–"_s : m_state.abortReason}});
-        if (m_state.phase != RolloutPhase::Completed)
-            return say(QT_TRANSLATE_NOOP("Wording", "Not complete yet."));
-        if (m_state.overrides.empty() && !inconclusiveOf(m_state).empty())
-            return say(QT_TRANSLATE_NOOP("Wording", "Complete. At least one comparison was inconclusive."));
-        return m_state.overrides.empty() ? say(QT_TRANSLATE_NOOP("Wording", "Complete. Every condition held."))
-                                         : say(QT_TRANSLATE_NOOP("Wording", "Complete, with overridden conditions."));
-    }
 
     void facts()
     {
@@ -191,38 +181,6 @@ private:
                         {say(QT_TRANSLATE_NOOP("Wording", "Who")), {m_phrases.list(m_state.people, 20)}},
                         {say(QT_TRANSLATE_NOOP("Wording", "Began")), {time(m_state.startedAt)}},
                         {say(QT_TRANSLATE_NOOP("Wording", "Ended")), {time(m_state.endedAt)}}});
-    }
-
-    void overrides()
-    {
-        if (m_state.overrides.empty())
-            return;
-        m_page.heading(say(QT_TRANSLATE_NOOP("Wording", "Overridden conditions")));
-        std::vector<HtmlWriter::Row> rows;
-        for (const GateOverride &each : m_state.overrides) {
-            const Gate *gate = m_state.plan->gate(each.gate);
-            rows.push_back({{gate ? conditionText(*gate, m_language) : each.gate, u"warning"_s},
-                            {each.reason},
-                            {each.by},
-                            {time(each.utc), u"time"_s}});
-        }
-        m_page.table({}, rows);
-    }
-
-    void absences()
-    {
-        std::vector<HtmlWriter::Row> rows;
-        for (const NodeAbsence &each : absencesOf(m_state, m_utc))
-            rows.push_back({{each.node, each.isOver ? QString() : u"warning"_s},
-                            {m_phrases.duration(each.outOfProxy)},
-                            {m_phrases.duration(each.down)}});
-        if (rows.empty())
-            return;
-        m_page.heading(say(QT_TRANSLATE_NOOP("Wording", "How long each server was away")));
-        m_page.table({say(QT_TRANSLATE_NOOP("Wording", "Server")),
-                      say(QT_TRANSLATE_NOOP("Wording", "Out of the proxy")),
-                      say(QT_TRANSLATE_NOOP("Wording", "Stopped"))},
-                     rows);
     }
 
     void steps()
@@ -264,8 +222,9 @@ private:
         QString verdict =
             holds ? say(QT_TRANSLATE_NOOP("Wording", "held")) : say(QT_TRANSLATE_NOOP("Wording", "did not hold"));
         if (holds && !memory->second.isProven)
-            verdict = say(gate.kind == GateKind::NoWorse ? QT_TRANSLATE_NOOP("Wording", "not proven")
-                                                         : QT_TRANSLATE_NOOP("Wording", "confirmed, not proven"));
+            verdict = say(gate.kind == GateKind::NoWorse || std::ranges::count(m_unchecked, &gate) > 0
+                              ? QT_TRANSLATE_NOOP("Wording", "not proven")
+                              : QT_TRANSLATE_NOOP("Wording", "confirmed, not proven"));
         if (overrideOf(m_state, gate.id))
             verdict = say(QT_TRANSLATE_NOOP("Wording", "overridden"));
         const QString style = !holds || overrideOf(m_state, gate.id) ? u"warning"_s
@@ -279,8 +238,10 @@ private:
 
     const RolloutState &m_state;
     QDateTime m_utc;
+    const Wording &m_wording;
     const Wording::Language &m_language;
     Phrases m_phrases;
+    std::vector<const Gate *> m_unchecked = uncheckedOf(m_state);
     HtmlWriter m_page{QString()};
 };
 
@@ -315,19 +276,6 @@ bool isOutOfProxy(const RolloutState &state, const QString &node)
            !lengthOf(state, state.startedAt, node, false).isOver;
 }
 
-std::vector<const Gate *> inconclusiveOf(const RolloutState &state)
-{
-    std::vector<const Gate *> gates;
-    for (const ProcedureStep &step : state.plan->steps) {
-        for (const Gate &gate : step.exit) {
-            const auto memory = state.gates.find(gate.id);
-            if (gate.kind == GateKind::NoWorse && memory != state.gates.end() && !memory->second.isProven)
-                gates.push_back(&gate);
-        }
-    }
-    return gates;
-}
-
 std::vector<const Gate *> uncheckedOf(const RolloutState &state)
 {
     std::vector<const Gate *> gates;
@@ -338,19 +286,6 @@ std::vector<const Gate *> uncheckedOf(const RolloutState &state)
             gates.push_back(gate);
     }
     return gates;
-}
-
-QStringList uncheckedText(const RolloutState &state, const Wording::Language &language)
-{
-    std::map<GateKind, QStringList> nodes;
-    for (const Gate *gate : uncheckedOf(state))
-        nodes[gate->kind] += gate->nodes;
-    QStringList lines;
-    for (auto &[kind, names] : nodes) {
-        names.removeDuplicates();
-        lines << conditionText({.kind = kind, .nodes = names}, language);
-    }
-    return lines;
 }
 
 QString accountForRollback(const RolloutState &state, const ClusterState &cluster)
@@ -537,7 +472,7 @@ QJsonObject reportJson(const RolloutState &state, const QDateTime &utc)
 
 QString reportHtml(const RolloutState &state, const QDateTime &utc, const Wording::Language &language)
 {
-    return Page(state, utc, language).html();
+    return Page(state, utc, Wording(language)).html();
 }
 
 } // namespace rollcall

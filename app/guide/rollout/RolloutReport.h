@@ -26,12 +26,8 @@ QDateTime healthySince(const RolloutState &state, const ProcedureStep &step, con
 /// Whether a step has taken the node out, and none has put it back yet.
 bool isOutOfProxy(const RolloutState &state, const QString &node);
 
-/// The comparisons of new with old that passed without being able to tell, in the order of the steps.
-std::vector<const Gate *> inconclusiveOf(const RolloutState &state);
 /// The conditions that a run went on without, because nobody could see them.
 std::vector<const Gate *> uncheckedOf(const RolloutState &state);
-/// The same in words, each kind once with all its nodes.
-QStringList uncheckedText(const RolloutState &state, const Wording::Language &language);
 
 /// What a rollback keeps of the procedure that it undoes, so that its report covers both: the JSON text for
 /// `priorAccount` in its request's values.

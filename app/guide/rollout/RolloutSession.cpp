@@ -152,6 +152,11 @@ Result<RunScope> RolloutSession::scope() const
     return RunScope::ofRest(m_rollout->state(), *m_cluster.state(), m_options.isRehearsal);
 }
 
+Result<RunScope> RolloutSession::scopeOf(const ProcedurePlan &plan) const
+{
+    return RunScope::of(plan, 0, *m_cluster.state(), m_options.isRehearsal);
+}
+
 void RolloutSession::run(RunScope shown)
 {
     GoAhead::Hands hands{.offer = [this] { return m_runner.offer(); },

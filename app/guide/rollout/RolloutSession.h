@@ -17,7 +17,7 @@ namespace rollcall {
 
 class Unlocking;
 
-/// A procedure in progress on a watched cluster, under the command or the window. Passes each state to the rollout,
+/// A procedure in progress on a watched cluster, under a GuideController. Passes each state to the rollout,
 /// tells the watch and other processes what is planned, and has nodes probed early when a gate waits for them.
 class RolloutSession final : public QObject
 {
@@ -71,6 +71,8 @@ public:
 
     /// What a go-ahead would cover now.
     Result<RunScope> scope() const;
+    /// The same for a plan that has not begun.
+    Result<RunScope> scopeOf(const ProcedurePlan &plan) const;
     /// Call once the person has seen the scope and consented. It replaces an earlier go-ahead.
     void run(RunScope shown);
     /// From now on, each step needs its own consent again. The commands of the current one go on.

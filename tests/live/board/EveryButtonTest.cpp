@@ -184,7 +184,7 @@ protected:
         expectPage(u"guide"_s, [&run] { return run.isVisible() && run.isEnabled(); });
         ASSERT_TRUE(run.isEnabled());
         run.click();
-        const GuideSession *session = guide.of(key);
+        const GuideController *session = guide.of(key);
         ASSERT_TRUE(session && !session->state().isOver());
         window->hide(); // or it would be laid out for each moment
         await(10min, [session] { return session->state().isOver() || (session->stop() && session->stop()->lasts()); });

@@ -111,8 +111,7 @@ class Scenes:
         guide = Guide(self.site, 'maintain', 'web1', '--command', f'echo waiting; {gate}', '--soak', '1s')
         guide.walk(r'\] Run your command on web1')
         guide.see('Type run to')
-        guide.type('run')
-        guide.type('web1')  # as earlier releases asked
+        guide.run()
         guide.see(r'\| waiting')
         guide.process.send_signal(signal.SIGINT)
         guide.see('web1 is drained.*\n.*a command may still be running')

@@ -176,8 +176,9 @@ TEST_F(GoAheadTest, OnAQuietSiteWithoutMetricsItSaysFirstAndLastWhatWentUnchecke
     }
     go();
     ASSERT_EQ(state().phase, RolloutPhase::Completed) << qPrintable(step() + run->stop()->advice.headline.english());
-    EXPECT_THAT(uncheckedText(state(), Wording().language()),
-                Contains(u"No more requests from users: app1, app2 and app3"_s));
+    EXPECT_THAT(reportHtml(state(), {}).toStdString(),
+                testing::AllOf(testing::HasSubstr("Some conditions could not be checked."),
+                               testing::HasSubstr("<li>No more requests from users: app1, app2 and app3")));
     EXPECT_EQ(rolloutFrom(Journal::read(bench.path).value()).value().statements, state().statements);
 }
 

@@ -27,9 +27,9 @@ QStringList texts(const std::vector<GuideSection> &sections)
     return all;
 }
 
-bool hasAction(GuidedCluster &cluster, const QString &action)
+bool hasAction(GuidedCluster &cluster, GuideAction::What action)
 {
-    return std::ranges::count(guide_sections::actions(cluster.session(), true), action, &GuideAction::id) > 0;
+    return std::ranges::count(guide_sections::actions(cluster.session(), true), action, &GuideAction::what) > 0;
 }
 
 std::vector<GuideSection> shown(GuidedCluster &cluster)
@@ -48,7 +48,7 @@ TEST(GuideSessionTest, TellsTheWatchAndOtherProcessesWhatIsPlanned)
     EXPECT_EQ(planned.drains.front().node, u"app1"_s);
     const ClusterFile &file = *cluster.clusters.state(cluster.key)->file;
     EXPECT_EQ(OngoingWork::read(file, cluster.folder.filePath(u"work"_s)).drains.size(), 1U);
-    ASSERT_TRUE(cluster.session().rollout().abort(u"Wrong evening"_s));
+    ASSERT_TRUE(cluster.session().perform({.kind = ProcedureAction::Kind::Abort, .text = u"Wrong evening"_s}));
     EXPECT_TRUE(cluster.clusters.planned[cluster.key].isEmpty());
     EXPECT_TRUE(OngoingWork::read(file, cluster.folder.filePath(u"work"_s)).isEmpty());
 }
@@ -76,7 +76,8 @@ TEST(GuideSessionTest, SaysOnceWhoConfirmed)
     cluster.start();
     cluster.sweep();
     cluster.answer();
-    ASSERT_TRUE(cluster.session().rollout().confirm(QString(cluster.session().rollout().question()->gate.id)));
+    ASSERT_TRUE(
+        cluster.session().perform({ProcedureAction::Kind::Confirm, cluster.session().rollout().question()->gate.id}));
     const QStringList lines = texts(shown(cluster)).filter(u"confirmed it"_s);
     ASSERT_THAT(lines, Not(IsEmpty()));
     EXPECT_TRUE(lines.first().startsWith(u"Not proven · "));
@@ -88,7 +89,8 @@ TEST(GuideSessionTest, LeadsToTheEndAndIsKeptForItsReport)
     cluster.start();
     ASSERT_TRUE(cluster.runTo());
     EXPECT_TRUE(cluster.clusters.planned[cluster.key].isEmpty());
-    const QStringList report = texts(guide_sections::report(cluster.session().rollout(), cluster.guide->utc()));
+    const QStringList report =
+        texts(guide_sections::report(cluster.session().rollout(), cluster.guide->utc()).sections);
     EXPECT_TRUE(report.filter(u"app1: out of the proxy for"_s).size() == 1) << report.join(u'\n').toStdString();
     cluster.guide->close(cluster.key);
     EXPECT_EQ(cluster.guide->of(cluster.key), nullptr);
@@ -186,8 +188,8 @@ TEST(GuideSessionTest, AStepShowsItsCommandsOnceItMayBegin)
     ASSERT_EQ(cluster.step(), u"app1.drain"_s);
     ASSERT_EQ(cluster.session().state().phase, RolloutPhase::Working);
     const std::vector<GuideSection> sections = shown(cluster);
-    EXPECT_TRUE(hasAction(cluster, u"rehearse"_s));
-    EXPECT_TRUE(hasAction(cluster, u"override"_s));
+    EXPECT_TRUE(hasAction(cluster, GuideAction::Other::Rehearse));
+    EXPECT_TRUE(hasAction(cluster, ProcedureAction::Kind::Override));
     const auto commands = std::find_if(sections.begin(), sections.end(),
                                        [](const GuideSection &section) { return section.id == u"commands"; });
     ASSERT_NE(commands, sections.end());
@@ -203,8 +205,8 @@ TEST(GuideSessionTest, ThePrimaryAnswerIsNoIfWhatIsSeenSpeaksAgainstYes)
         cluster.sweep();
     cluster.start(u"restart"_s);
     cluster.sweep();
-    EXPECT_EQ(guide_sections::actions(cluster.session(), false).front().id, u"deny"_s);
-    EXPECT_TRUE(hasAction(cluster, u"confirm"_s));
+    EXPECT_TRUE(guide_sections::actions(cluster.session(), false).front().is(ProcedureAction::Kind::Pause));
+    EXPECT_TRUE(hasAction(cluster, ProcedureAction::Kind::Confirm));
 }
 
 TEST(GuideSessionTest, AnOverrideIsShownWithItsReasonToTheEnd)
@@ -215,11 +217,12 @@ TEST(GuideSessionTest, AnOverrideIsShownWithItsReasonToTheEnd)
     const std::vector<GateStatus> gates = cluster.session().rollout().gates();
     const auto open = std::find_if(gates.begin(), gates.end(), [](const GateStatus &gate) { return !gate.passes(); });
     ASSERT_NE(open, gates.end());
-    ASSERT_TRUE(cluster.session().rollout().overrideGate(open->gate.id, u"Agreed with the on-call team"_s));
+    ASSERT_TRUE(
+        cluster.session().perform({ProcedureAction::Kind::Override, open->gate.id, u"Agreed with the on-call team"_s}));
     ASSERT_TRUE(cluster.runTo(u"app2.drain"_s));
     EXPECT_EQ(texts(shown(cluster)).filter(u"Agreed with the on-call team"_s).size(), 1);
     ASSERT_TRUE(cluster.runTo());
-    EXPECT_EQ(texts(guide_sections::report(cluster.session().rollout(), cluster.guide->utc()))
+    EXPECT_EQ(texts(guide_sections::report(cluster.session().rollout(), cluster.guide->utc()).sections)
                   .filter(u"Agreed with the on-call team"_s)
                   .size(),
               1);
@@ -230,8 +233,9 @@ TEST(GuideSessionTest, AfterAnAbortTheReportSaysWhatIsLeftToUndo)
     GuidedCluster cluster;
     cluster.start(u"restart"_s);
     ASSERT_TRUE(cluster.runTo(u"app1.start-again"_s));
-    ASSERT_TRUE(cluster.session().rollout().abort({}));
-    const std::vector<GuideSection> report = guide_sections::report(cluster.session().rollout(), cluster.guide->utc());
+    ASSERT_TRUE(cluster.session().perform({ProcedureAction::Kind::Abort}));
+    const std::vector<GuideSection> report =
+        guide_sections::report(cluster.session().rollout(), cluster.guide->utc()).sections;
     ASSERT_EQ(report.at(1).id, u"undo"_s);
     ASSERT_EQ(report.at(1).rows.size(), 2U);
     EXPECT_EQ(report.at(1).rows[0].text, u"Start Mattermost on app1 again."_s);
@@ -246,8 +250,9 @@ TEST(GuideSessionTest, LossesAreNotListedAsThingsToUndo)
     plan.request.to = u"11.0.1"_s;
     ASSERT_TRUE(cluster.guide->start(cluster.key, plan, 30s));
     ASSERT_TRUE(cluster.runTo(u"app1.undrain"_s));
-    ASSERT_TRUE(cluster.session().rollout().abort({}));
-    const std::vector<GuideSection> report = guide_sections::report(cluster.session().rollout(), cluster.guide->utc());
+    ASSERT_TRUE(cluster.session().perform({ProcedureAction::Kind::Abort}));
+    const std::vector<GuideSection> report =
+        guide_sections::report(cluster.session().rollout(), cluster.guide->utc()).sections;
     for (const GuideRow &row : report.at(1).rows)
         EXPECT_THAT(row.details, IsEmpty());
     ASSERT_EQ(report.at(2).id, u"losses"_s);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "support/GuideMenu.h"
 #include "support/GuidedCluster.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
@@ -21,6 +22,8 @@ namespace rollcall::test {
 class GuidePageTest : public testing::Test
 {
 protected:
+    using Action = ProcedureAction::Kind;
+
     explicit GuidePageTest(bool hasLogins = false) : cluster(2, hasLogins) {}
 
     QTemporaryDir scratch;
@@ -60,12 +63,15 @@ protected:
     {
         return window().findChild<T *>(name);
     }
+    QAction *entry(GuideAction::What what, const QString &subject = {}) { return guideEntry(window(), what, subject); }
+    void choose(GuideAction::What what, const QString &subject = {})
+    {
+        ASSERT_NE(entry(what, subject), nullptr);
+        entry(what, subject)->trigger();
+        settle();
+    }
     void click(const QString &name)
     {
-        if (auto *entry = find<QAction>(name)) {
-            entry->trigger();
-            return settle();
-        }
         auto *button = find<QAbstractButton>(name);
         ASSERT_NE(button, nullptr) << name.toStdString();
         ASSERT_TRUE(button->isVisibleTo(&window()) && button->isEnabled()) << name.toStdString();

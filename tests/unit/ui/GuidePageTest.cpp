@@ -117,7 +117,7 @@ TEST_F(GuidePageTest, QuestionsAreConfirmedAndOutputIsChecked)
     cluster.sweep();
     settle();
     ASSERT_EQ(cluster.step(), u"notes"_s);
-    click(u"confirm:"_s + gate(GateKind::Confirmed));
+    choose(Action::Confirm, gate(GateKind::Confirmed));
     cluster.sweep();
     settle();
     ASSERT_EQ(cluster.step(), u"backup"_s);
@@ -129,11 +129,11 @@ TEST_F(GuidePageTest, QuestionsAreConfirmedAndOutputIsChecked)
     settle();
     field = find<QPlainTextEdit>(u"field:"_s + backup);
     EXPECT_EQ(field->toPlainText(), u"pg_restore: command not found"_s) << "a sweep must not take it away";
-    click(u"prove:"_s + backup);
+    choose(Action::Prove, backup);
     EXPECT_EQ(gate(GateKind::Proved), backup);
-    EXPECT_EQ(find<QAction>(u"confirm:"_s + backup), nullptr) << "a rejected proof takes no yes";
+    EXPECT_EQ(entry(Action::Confirm, backup), nullptr) << "a rejected proof takes no yes";
     find<QPlainTextEdit>(u"field:"_s + backup)->setPlainText(listingOfDump(cluster.clock().utc()));
-    click(u"prove:"_s + backup);
+    choose(Action::Prove, backup);
     EXPECT_EQ(gate(GateKind::Proved), QString());
     click(u"fold:met"_s);
     EXPECT_TRUE(shows(u"Proven"_s));
@@ -179,10 +179,10 @@ TEST_F(GuidePageTest, AnOverrideNeedsAReason)
     const QString out = gate(GateKind::OutOfProxy);
     ASSERT_FALSE(out.isEmpty());
     prompts.reason = u"short"_s;
-    click(u"override:"_s + out);
+    choose(Action::Override, out);
     EXPECT_TRUE(cluster.session().state().overrides.empty());
     prompts.reason = u"Agreed with the on-call team"_s;
-    click(u"override:"_s + out);
+    choose(Action::Override, out);
     ASSERT_EQ(cluster.session().state().overrides.size(), 1U);
     EXPECT_TRUE(shows(u"Agreed with the on-call team"_s));
 }
@@ -198,7 +198,7 @@ TEST_F(GuidePageTest, PausesResumesAndAborts)
     EXPECT_FALSE(cluster.session().state().isPaused);
     ASSERT_TRUE(cluster.runTo(u"app1.start-again"_s));
     settle();
-    click(u"abort:"_s);
+    choose(Action::Abort);
     EXPECT_EQ(cluster.session().state().phase, RolloutPhase::Aborted);
     EXPECT_TRUE(shows(u"Still to be undone, in this order"_s));
     EXPECT_TRUE(shows(u"Start Mattermost on app1 again."_s));
@@ -268,7 +268,7 @@ TEST_F(GuidePageTest, AWholeRestartIsRehearsedByButtonsToItsReport)
         if (state.isOver() || !state.current())
             break;
         const QString id = state.current()->id;
-        auto *button = find<QAction>(u"rehearse:"_s + id);
+        auto *button = entry(GuideAction::Other::Rehearse, id);
         if (!button || cluster.done.contains(id))
             continue;
         cluster.commands.clear();
@@ -391,7 +391,7 @@ TEST_F(GuidePageTest, WhileAFixIsCheckedNoButtonLeads)
     open();
     EXPECT_TRUE(shows(u"Checking the fix: 2 attempts have worked so far."_s));
     EXPECT_FALSE(shows(u"out of the proxy"_s));
-    EXPECT_EQ(find<QAction>(u"drain:"_s), nullptr);
+    EXPECT_EQ(entry(Action::SetAside), nullptr);
     EXPECT_EQ(buttonRoleOf(find<QPushButton>(u"guidePrimary"_s)), ButtonRole::Plain);
 }
 
@@ -433,7 +433,7 @@ TEST_F(GuidePageTest, ALinkLeadsPastAProcedureThatIsOverButNotPastOneUnderWay)
     ASSERT_NE(cluster.guide->of(cluster.key), nullptr);
     EXPECT_TRUE(said.contains(u"under way"));
 
-    ASSERT_TRUE(cluster.session().rollout().abort({}));
+    ASSERT_TRUE(cluster.session().perform({Action::Abort}));
     Q_EMIT page.wanted({.page = u"guide"_s});
     EXPECT_NE(cluster.guide->of(cluster.key), nullptr) << "a link without a plan leads to the report";
     Q_EMIT page.wanted(link);

@@ -86,7 +86,7 @@ TEST_F(GuidePageTest, ATrialReachesItsOwnClusterAndLastsUntilItIsForgotten)
 TEST_F(GuidePageTest, ThePlanRemembersARollback)
 {
     ASSERT_TRUE(cluster.holdAndDrain());
-    ASSERT_TRUE(cluster.guide->rollBack(cluster.key));
+    ASSERT_TRUE(cluster.session().perform({Action::RollBack}));
     EXPECT_EQ(cluster.guide->rollbacks(cluster.key).size(), 1U);
     cluster.makeGuide();
     open();

@@ -116,10 +116,13 @@ TEST_F(GuideRunTest, AWayBackThatHasChangedIsNoLongerTheOneShown)
 {
     runRestart();
     cluster.letRun(u"app1.stop"_s);
-    const ProcedurePlan shown = cluster.session().wayBack().value();
-    EXPECT_TRUE(cluster.session().isWayBack(shown));
+    const ProcedureAction shown = cluster.session().prepare({Action::RollBack}).value();
+    cluster.session().decline(shown);
     cluster.letRun(u"app2.stop"_s);
-    EXPECT_FALSE(cluster.session().isWayBack(shown));
+    EXPECT_EQ(cluster.session().perform(shown).error().code, u"rollback.changed"_s);
+    EXPECT_TRUE(cluster.session().isHalted());
+    EXPECT_TRUE(cluster.session().perform(cluster.session().prepare({Action::RollBack}).value()));
+    EXPECT_TRUE(cluster.session().state().plan->isRollback());
 }
 
 TEST_F(GuideRunTest, ClosingTheWindowBeginsNoFurtherStep)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
 
+#include "support/GuideMenu.h"
 #include "support/GuidedCluster.h"
 #include "support/SampleTrial.h"
 #include "support/WaitFor.h"
@@ -122,7 +123,8 @@ void progress(const MakeStage &make)
     guide.cluster.runTo(u"app2.drain"_s);
     guide.cluster.sweep();
     guide.take(u"guide-drain"_s);
-    guide.press(u"abort:"_s);
+    guideEntry(*guide.window, ProcedureAction::Kind::Abort)->trigger();
+    settle();
     guide.stage().takeDialog(u"guide-abort"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
     guide.window->showPage(u"board"_s);
@@ -193,7 +195,8 @@ void troubles(const MakeStage &make)
     for (int i = 0; i < 30; ++i)
         guide.cluster.sweep();
     guide.take(u"guide-stalled"_s);
-    guide.press(u"abort:"_s);
+    guideEntry(*guide.window, ProcedureAction::Kind::Abort)->trigger();
+    settle();
     guide.stage().takeDialog(u"guide-abort-started"_s);
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
 }
@@ -275,7 +278,9 @@ void corners(const MakeStage &make)
         guide.cluster.runTo(u"app1.stop"_s);
         guide.show();
         guide.take(u"guide-small"_s);
-        guide.cluster.session().rollout().abort(u"Users cannot upload files since 14:02"_s).ok();
+        guide.cluster.session()
+            .perform({.kind = ProcedureAction::Kind::Abort, .text = u"Users cannot upload files since 14:02"_s})
+            .ok();
         guide.take(u"guide-aborted-small"_s);
     }
     {

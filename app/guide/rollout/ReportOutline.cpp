@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/rollout/ReportOutline.h"
+
+#include "document/ReportWriter.h"
+#include "guide/gates/GateWording.h"
+#include "guide/rollout/Rollback.h"
+#include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/RunProofs.h"
+#include "health/wording/Phrases.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class EndOutliner
+{
+public:
+    using Section = ReportOutline::Section;
+    using Tone = PlanOutline::Tone;
+
+    EndOutliner(const RolloutState &state, const ReportOutline::Options &options)
+        : m_state(state), m_options(options), m_language(options.wording.language()), m_phrases(m_language, nullptr)
+    {}
+
+    ReportOutline outline() const
+    {
+        ReportOutline outline;
+        std::vector<Section> &all = outline.sections;
+        all = {listed(u"experience"_s, QT_TRANSLATE_NOOP("Wording", "What users experienced"), experienceOf(m_state))};
+        if (m_state.phase == RolloutPhase::Completed)
+            all.push_back(due());
+        if (m_options.current && m_state.phase == RolloutPhase::Aborted && !m_state.plan->isRollback())
+            std::ranges::move(undoingOf(*m_options.current, m_options.wording), std::back_inserter(all));
+        all.insert(all.end(),
+                   {overrides(), absences(),
+                    listed(u"results"_s, QT_TRANSLATE_NOOP("Wording", "What was compared"), provenResults(m_state)),
+                    unchecked(), inconclusive(), onlyConfirmed()});
+        std::erase_if(all, [](const Section &each) { return each.lines.empty(); });
+        std::tie(outline.verdict, outline.headline) = verdict();
+        return outline;
+    }
+
+    Section overrides() const
+    {
+        Section section{u"overrides"_s,
+                        counted(QT_TRANSLATE_NOOP("Wording", "Overridden ({count})"), m_state.overrides.size())};
+        for (const GateOverride &each : m_state.overrides) {
+            const Gate *gate = m_state.plan->gate(each.gate);
+            const QString detail = m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Overridden by {who} at {time}: {why}")},
+                                                 {{"who", Wording::plain(each.by, 80)},
+                                                  {"time", time(each.utc)},
+                                                  {"why", Wording::plain(each.reason, 1000)}});
+            section.lines.push_back(
+                {{gate ? conditionText(*gate, m_language) : Wording::plain(each.gate), {detail}, Tone::Warning},
+                 u"overridden: %1: %2"_s.arg(each.gate, each.reason)});
+        }
+        return section;
+    }
+
+private:
+    QString time(const QDateTime &utc) const
+    {
+        return m_options.time ? m_options.time(utc) : QString(reportTime(utc) + u" UTC"_s);
+    }
+    QString counted(const char *text, std::size_t count) const
+    {
+        return m_phrases.say({text}, {{"count", QString::number(count)}});
+    }
+    Section listed(const QString &id, const char *heading, const std::vector<GuideText> &texts) const
+    {
+        Section section{id, m_phrases.text({heading})};
+        for (const GuideText &each : texts)
+            section.lines.push_back({{each.in(m_language)}});
+        return section;
+    }
+
+    std::pair<ReportOutline::Verdict, QString> verdict() const
+    {
+        using enum ReportOutline::Verdict;
+        const auto say = [this](const char *text) {
+            return m_phrases.say({text},
+                                 {{"time", time(m_state.endedAt)}, {"why", Wording::plain(m_state.abortReason, 400)}});
+        };
+        if (!m_state.isOver())
+            return {Unfinished, say(QT_TRANSLATE_NOOP("Wording", "Not complete yet."))};
+        if (m_state.phase == RolloutPhase::Aborted)
+            return {Aborted,
+                    say(m_state.abortReason.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Aborted at {time}.")
+                                                      : QT_TRANSLATE_NOOP("Wording", "Aborted at {time}: {why}"))};
+        if (!m_state.overrides.empty())
+            return {Overridden, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}, with overridden conditions."))};
+        if (!uncheckedOf(m_state).empty())
+            return {Unproven,
+                    say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Some conditions could not be checked."))};
+        if (!inconclusive().lines.empty())
+            return {Unproven,
+                    say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. At least one comparison was inconclusive."))};
+        return {Held, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Every condition held."))};
+    }
+
+    Section due() const
+    {
+        const PlanOutline::Section tasks = dueTasks(*m_state.plan, m_state.plan->steps.size(), m_options.wording);
+        Section section{tasks.id, tasks.heading};
+        for (const PlanOutline::Line &line : tasks.lines)
+            section.lines.push_back({line});
+        return section;
+    }
+
+    Section absences() const
+    {
+        Section section{u"absences"_s, m_phrases.text({QT_TRANSLATE_NOOP("Wording", "How long each node was away")})};
+        for (const NodeAbsence &each : absencesOf(m_state, m_options.utc)) {
+            const QString text = m_phrases.say(
+                {each.isOver
+                     ? QT_TRANSLATE_NOOP("Wording", "{node}: out of the proxy for {out}, stopped for {down}")
+                     : QT_TRANSLATE_NOOP("Wording",
+                                         "{node}: still away. Out of the proxy for {out} so far, stopped for {down}")},
+                {{"node", Wording::plain(each.node, 64)},
+                 {"out", m_phrases.duration(each.outOfProxy)},
+                 {"down", m_phrases.duration(each.down)}});
+            section.lines.push_back({{text, {}, each.isOver ? Tone::Good : Tone::Warning}});
+        }
+        return section;
+    }
+
+    /// Each kind of condition once, with all its nodes.
+    Section unchecked() const
+    {
+        std::map<GateKind, QStringList> nodes;
+        for (const Gate *gate : uncheckedOf(m_state))
+            nodes[gate->kind] += gate->nodes;
+        Section section{
+            u"unchecked"_s,
+            m_phrases.text({QT_TRANSLATE_NOOP("Wording", "Not checked, because Rollcall could not see it")})};
+        for (auto &[kind, names] : nodes) {
+            names.removeDuplicates();
+            const QString condition = conditionText({.kind = kind, .nodes = names}, m_language);
+            section.lines.push_back({{condition, {}, Tone::Unknown}, u"not checked: "_s + condition});
+        }
+        return section;
+    }
+
+    /// The comparisons of new with old that passed without being able to tell.
+    Section inconclusive() const
+    {
+        Section section{u"inconclusive"_s, {}};
+        for (const ProcedureStep &step : m_state.plan->steps) {
+            for (const Gate &gate : step.exit) {
+                const auto memory = m_state.gates.find(gate.id);
+                if (gate.kind != GateKind::NoWorse || memory == m_state.gates.end() || memory->second.isProven)
+                    continue;
+                const QString evidence = memory->second.evidence.in(m_language);
+                section.lines.push_back({{conditionText(gate, m_language), {evidence}, Tone::Unknown},
+                                         u"inconclusive: %1: %2"_s.arg(gate.nodes.join(u", "), evidence)});
+            }
+        }
+        section.heading =
+            counted(QT_TRANSLATE_NOOP("Wording", "Inconclusive comparisons ({count})"), section.lines.size());
+        return section;
+    }
+
+    Section onlyConfirmed() const
+    {
+        Section section{u"confirmed"_s, {}};
+        for (const auto &[id, memory] : m_state.gates) {
+            const Gate *gate = m_state.plan->gate(id);
+            const auto statement = m_state.statements.find(id);
+            if (!gate || memory.verdict != GateResult::Verdict::Holds || memory.isProven ||
+                statement == m_state.statements.end() || statement->second.isWaiver)
+                continue;
+            const QString detail = m_phrases.say(
+                {QT_TRANSLATE_NOOP("Wording", "By {who} at {time}")},
+                {{"who", Wording::plain(statement->second.by, 80)}, {"time", time(statement->second.utc)}});
+            section.lines.push_back({{conditionText(*gate, m_language), {detail}, Tone::Good}});
+        }
+        section.heading =
+            counted(QT_TRANSLATE_NOOP("Wording", "Confirmed by people, not proven ({count})"), section.lines.size());
+        return section;
+    }
+
+    const RolloutState &m_state;
+    const ReportOutline::Options &m_options;
+    const Wording::Language &m_language;
+    Phrases m_phrases;
+};
+
+} // namespace
+
+ReportOutline outlineOf(const RolloutState &state, const ReportOutline::Options &options)
+{
+    return EndOutliner(state, options).outline();
+}
+
+ReportOutline::Section overridesOf(const RolloutState &state, const ReportOutline::Options &options)
+{
+    return EndOutliner(state, options).overrides();
+}
+
+std::vector<ReportOutline::Section> undoingOf(const Rollout &rollout, const Wording &wording)
+{
+    const Wording::Language &language = wording.language();
+    const Phrases phrases(language, nullptr);
+    ReportOutline::Section undo{u"undo"_s,
+                                phrases.text({QT_TRANSLATE_NOOP("Wording", "Still to be undone, in this order")})};
+    for (const ProcedureStep *step : rollout.remainingUndo())
+        undo.lines.push_back(
+            {{step->back.text.in(language)}, u"to undo: "_s + step->back.text.english(), step->back.commands});
+    if (undo.lines.empty())
+        undo.lines.push_back({{phrases.text({QT_TRANSLATE_NOOP("Wording", "Nothing.")}), {}, PlanOutline::Tone::Good},
+                              u"Nothing is left to undo."_s});
+    ReportOutline::Section losses{u"losses"_s,
+                                  phrases.text({QT_TRANSLATE_NOOP("Wording", "What undoing does not bring back")})};
+    for (const GuideText &loss : lossesOf(rollout.state(), rollout.cluster()))
+        losses.lines.push_back(
+            {{loss.in(language), {}, PlanOutline::Tone::Warning}, u"undoing does not mend this: "_s + loss.english()});
+    return losses.lines.empty() ? std::vector{undo} : std::vector{undo, losses};
+}
+
+} // namespace rollcall

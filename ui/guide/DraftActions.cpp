@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/guide/DraftActions.h"
+
+#include "guide/run/KeptFetch.h"
+#include "trust/HostAgreement.h"
+#include "ui/guide/TrialDialog.h"
+#include "ui/models/GuideWords.h"
+#include "ui/widgets/HostConsent.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+DraftActions::DraftActions(const PageContext &context, GuideSessions &guide, GuideDraft &draft,
+                           ProcedureDialogs &dialogs, Page &page)
+    : m_clusters(context.clusters),
+      m_theme(context.theme),
+      m_prompts(context.prompts),
+      m_guide(guide),
+      m_draft(draft),
+      m_dialogs(dialogs),
+      m_page(page)
+{}
+
+void DraftActions::readHosts(bool mayAsk)
+{
+    const ClusterKey cluster = m_page.cluster();
+    if (!m_guide.hosts() || !m_clusters.whyNotAsked(cluster).isEmpty())
+        return;
+    const auto read = [this] { m_draft.readHosts(*m_guide.hosts()); };
+    AgreementRequest request = mayAsk ? m_clusters.awaitedForHosts(cluster) : AgreementRequest();
+    if (mayAsk && request.agreements.empty() && m_draft.lacksInstallation()) {
+        request.agreements = installationAgreements(*m_clusters.state(cluster)->file);
+        for (const Agreement &each : request.agreements)
+            request.groups.push_back({{each}, {{each.to}}});
+    }
+    if (request.agreements.empty())
+        read();
+    else
+        askForHosts(&m_page, m_prompts, m_clusters, request, read);
+}
+
+void DraftActions::askForKept()
+{
+    if (!m_guide.hosts() || !m_draft.prepared() || !m_draft.prepared()->cleanUp)
+        return;
+    AgreementRequest request;
+    for (const KeptFetch::Request &each :
+         KeptFetch::requestsFor(*m_draft.prepared()->cleanUp, *m_draft.state()->file)) {
+        const Agreement &agreement = request.agreements.emplace_back(agreementOn(each.machine, each.command));
+        request.groups.push_back({{agreement}, {{agreement.to}}});
+    }
+    askForHosts(&m_page, m_prompts, m_clusters, request, [this] { m_draft.readKept(*m_guide.hosts()); });
+}
+
+std::function<void(const std::optional<TrialResult> &)> DraftActions::trialKeeper()
+{
+    return [this, path = m_guide.trialPath(m_page.cluster())](const std::optional<TrialResult> &trial) {
+        m_dialogs.report(m_guide.keepTrial(path, trial));
+    };
+}
+
+void DraftActions::tryOnCopy()
+{
+    if (!m_draft.prepared())
+        return;
+    auto *dialog = new TrialDialog(m_theme, m_draft.prepared()->stage.to, m_page.window());
+    if (!m_guide.isRehearsal(m_page.cluster()))
+        dialog->offerFetch(m_guide.clock(), trialInputs(*m_draft.prepared()), m_dialogs.nameToType());
+    connect(dialog, &TrialDialog::tried, this, trialKeeper());
+    dialog->show();
+}
+
+void DraftActions::openTrial()
+{
+    m_prompts.askOpenFile(&m_page, tr("Open the result of a trial"), [this, keep = trialKeeper()](const QString &path) {
+        if (path.isEmpty())
+            return;
+        const Result<TrialResult> trial = loadTrialResult(path);
+        trial ? keep(trial.value()) : m_dialogs.report(trial.error());
+    });
+}
+
+void DraftActions::forgetTrial()
+{
+    m_prompts.confirm(&m_page,
+                      {.title = tr("Forget the trial"),
+                       .text = tr("Its result is deleted, and the plan goes back to guesses."),
+                       .confirm = tr("&Forget"),
+                       .typed = {}},
+                      [keep = trialKeeper()] { keep(std::nullopt); });
+}
+
+void DraftActions::exportPlan()
+{
+    m_dialogs.save(tr("Export the plan"),
+                   m_draft.request().procedure + u'-' + guide_words::inFileName(m_draft.state()->file->name) + u".md"_s,
+                   [markdown = m_draft.markdown()](const QString &) { return markdown.toUtf8(); });
+}
+
+} // namespace rollcall

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/guide/ProcedureDialogs.h"
+
+namespace rollcall {
+
+/// What the user does to a plan before it starts: reading hosts, a trial, the export.
+class DraftActions final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// All of them must outlive this object.
+    DraftActions(const PageContext &context, GuideSessions &guide, GuideDraft &draft, ProcedureDialogs &dialogs,
+                 Page &page);
+
+    void readHosts(bool mayAsk);
+    /// Shows the script that lists what is kept, and runs it once that is agreed.
+    void askForKept();
+    void tryOnCopy();
+    void openTrial();
+    void forgetTrial();
+    void exportPlan();
+
+private:
+    /// By the time a trial ends, another cluster may be shown, or this one closed.
+    std::function<void(const std::optional<TrialResult> &)> trialKeeper();
+
+    OpenClusters &m_clusters;
+    Theme &m_theme;
+    Prompts &m_prompts;
+    GuideSessions &m_guide;
+    GuideDraft &m_draft;
+    ProcedureDialogs &m_dialogs;
+    Page &m_page;
+};
+
+} // namespace rollcall
