@@ -68,8 +68,13 @@ GateResult resultOf(const Comparison &comparison)
     const bool isUnclear = std::ranges::count(comparison.rows(), Level::Unclear, &Row::level) > 0;
     const auto compared = std::ranges::count_if(
         comparison.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
+    // Working reads say nothing of uploads. An activity has a row once users are known to use it.
+    const auto unproven = std::ranges::find_if(comparison.rows(), [](const Row &row) {
+        return row.activity && (row.activity->isOutage || row.activity->isTransfer) && row.level == Level::TooFew;
+    });
+    const bool isCovered = compared > 0 && unproven == comparison.rows().end();
     const bool awaitsTest = test.result == CanaryTest::Result::Pending && !comparison.hasWaited();
-    if (!isUnclear && !awaitsTest && compared > 0)
+    if (!isUnclear && !awaitsTest && isCovered)
         return gates::result(
             GateResult::Verdict::Holds,
             QT_TRANSLATE_NOOP("Wording",
@@ -84,7 +89,11 @@ GateResult resultOf(const Comparison &comparison)
         comparison.soak() == Comparison::Soak::None ? GateResult::Verdict::Holds : GateResult::Verdict::Unknown,
         isUnclear    ? QT_TRANSLATE_NOOP("Wording", "Something may be worse, but not clearly.")
         : awaitsTest ? QT_TRANSLATE_NOOP("Wording", "The canary has not finished its test yet.")
-                     : QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
+        : compared > 0
+            ? QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare this activity: {activity}.")
+            : QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
+    if (compared > 0 && !isCovered)
+        open.evidence.values.insert(u"activity"_s, guideText(unproven->activity->title.constData()).toJson());
     open.isProven = false;
     open.isForPerson = open.isDoubtful =
         comparison.soak() == Comparison::Soak::Over && comparison.hasWaited() && !comparison.needsTime();

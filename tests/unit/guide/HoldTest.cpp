@@ -299,6 +299,23 @@ TEST_F(OnHold, TooFewRequestsAreAQuestionAtTheEndOfTheSoak)
     EXPECT_TRUE(reportHtml(rollout->state(), cluster.clock.utc()).contains(u"one comparison was inconclusive"));
 }
 
+TEST_F(OnHold, WorkingReadsDoNotVouchForUploadsThatNobodyHasTried)
+{
+    failUploadsIf([](const Server &) { return false; });
+    soak::Comparison comparison(soak::figuresBefore(*cluster.sweep(15s)), 5min);
+    comparison.setSoak(soak::Comparison::Soak::Over);
+    const auto resultAfter = [&](double uploads) {
+        cluster.uploads = [uploads](const Server &) { return Attempts{.worked = uploads, .seconds = uploads / 20}; };
+        for (int i = 0; i < 8; ++i)
+            comparison.observe(*cluster.sweep(15s), {{u"app1"_s}, {u"app2"_s}, u"11.0.1"_s}, {});
+        return soak::resultOf(comparison);
+    };
+    const GateResult open = resultAfter(0);
+    EXPECT_TRUE(!open.holds() && open.isForPerson);
+    EXPECT_EQ(open.evidence.english().toStdString(), "Too few requests were seen to compare this activity: Upload.");
+    EXPECT_TRUE(resultAfter(6).holds());
+}
+
 TEST_F(OnHold, DoubtEndsEvenIfTheChangedNodeGivesNoMetrics)
 {
     failUploadsIf(isUpgraded);
