@@ -228,16 +228,10 @@ ProcedureDialogs::Question ProcedureDialogs::beforeStep(const GuideController &g
     Question question{
         .title = guide_words::text(guide.state().current()->title),
         .text = action.kind == ProcedureAction::Kind::RunInTerminal ? tr("Open your terminal with these commands?")
-                : offer.limit == Milliseconds(0)
+                : offer.needsSsh()
                     ? tr("Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a "
                          "password, your terminal opens instead.")
-                : !offer.needsSsh()
-                    ? tr("Run these commands, in this order? The first failure stops the rest, and each may "
-                         "take up to %1.")
-                          .arg(words::wording().duration(offer.limit))
-                    : tr("Run these commands, in this order? The first failure stops the rest, and each may "
-                         "take up to %1. If ssh or sudo needs a password, your terminal opens instead.")
-                          .arg(words::wording().duration(offer.limit)),
+                    : tr("Run these commands, in this order? The first failure stops the rest."),
         .confirm = tr("&Run"),
         .typed = nameToType(),
         .sections = consentDetails(offer),

@@ -62,9 +62,7 @@ QString loginOf(const QString &host, const ClusterFile &file)
 
 StepOffer wholeOfferOf(const ProcedureStep &step, const ClusterFile &file)
 {
-    // Killing a backup or a copy would only waste the time that it has taken.
-    const bool hasLimit = !step.traits.has(PlanTrait::CopiesDatabase) && !step.traits.has(PlanTrait::BacksUp);
-    StepOffer offer{.step = step.id, .limit = hasLimit ? file.rules->upgradeLimit : Milliseconds(0)};
+    StepOffer offer{.step = step.id};
     for (std::size_t i = 0; i < step.commands.size(); ++i) {
         const ProcedureCommand &command = step.commands[i];
         if (const QString login = loginOf(command.host, file); login.isEmpty() || step.isByHand)
@@ -161,7 +159,6 @@ Result<void> StepRunner::run(const StepOffer &consented, bool isAttended)
     if (Result<void> current = check(consented); !current)
         return current;
     m_queue.assign(consented.commands.begin(), consented.commands.end());
-    m_limit = consented.limit;
     m_isAttended = isAttended;
     return startNext();
 }
@@ -189,7 +186,7 @@ Result<void> StepRunner::startNext()
                                                  .lockedHost = locks ? next.host : QString()});
     if (recorded) {
         attach(next.remote);
-        m_remote->start(m_limit);
+        m_remote->start({}); // killing it would leave its work half done
     }
     Q_EMIT changed();
     return recorded;

@@ -24,7 +24,6 @@ struct StepOffer
     QString step = {};
     std::vector<Command> commands = {};        ///< empty: nothing can be run now
     std::vector<ProcedureCommand> byHand = {}; ///< for hosts without `ssh`, and for this computer
-    Milliseconds limit{0};                     ///< for each command; 0: none
     bool isInteractive = false;                ///< opens an editor, so it needs a terminal
     bool isRest = false;                       ///< the step's earlier commands have succeeded
     bool isRepeat = false;                     ///< all of them have succeeded before
@@ -93,7 +92,6 @@ private:
     Clock &m_clock;
     std::shared_ptr<const ClusterFile> m_file;
     std::deque<StepOffer::Command> m_queue; ///< consented and not done; the first is running
-    Milliseconds m_limit{0};                ///< for each of them
     bool m_isAttended = true;
     RemoteRun *m_remote = nullptr;
     std::optional<OutputFilter> m_filter;

@@ -78,15 +78,14 @@ std::optional<RunStop> slowCommand(const Rollout &rollout, bool isOverdue, const
     const CommandRun &open = *rollout.state().openRun();
     const ClusterState &cluster = *rollout.cluster();
     const Milliseconds longest = cluster.file->rules->upgradeLimit;
-    // The host kills any other command by then.
-    const bool isLong =
-        Milliseconds(open.startedAt.msecsTo(cluster.utc)) > longest && wholeOfferOf(step, *cluster.file).limit == 0ms;
+    const bool isLong = Milliseconds(open.startedAt.msecsTo(cluster.utc)) > longest;
     // Until then, a dump or a download takes as long as it takes.
     if (!isLong && (!isOverdue || (step.worked.isEmpty() && step.drained.isEmpty() && trouble.isEmpty())))
         return std::nullopt;
-    StepAdvice advice{isLong ? guideText(QT_TRANSLATE_NOOP("Wording", "The copy on {host} has taken more than {time}."),
-                                         {{u"host"_s, open.login}, {u"time"_s, durationValue(longest)}})
-                             : outcomeText(open)};
+    StepAdvice advice{
+        isLong ? guideText(QT_TRANSLATE_NOOP("Wording", "A command on {host} has been running for more than {time}."),
+                           {{u"host"_s, open.login}, {u"time"_s, durationValue(longest)}})
+               : outcomeText(open)};
     if (!trouble.isEmpty())
         advice.details.push_back(guideText("{cause}", {{u"cause"_s, trouble}}));
     return RunStop{StopKind::Slow, advice, {}, endOf(open.output)};

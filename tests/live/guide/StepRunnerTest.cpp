@@ -265,21 +265,19 @@ TEST_F(StepRunnerTest, AfterARestartTheResultIsFoundButTheConsentIsGone)
     EXPECT_EQ(result().status, RunStatus::NoRecord);
 }
 
-TEST_F(StepRunnerTest, CancelTimeoutAndNoLoginAreToldApart)
+TEST_F(StepRunnerTest, ACommandOutlastsTheLimitButNotACancel)
 {
-    plan({untilGo, u"true"_s});
+    file.rules->upgradeLimit = 1s;
+    plan({u"sleep 3; "_s + untilGo, u"true"_s});
+    showFile();
     consent();
     awaitOutput();
     runner->cancel();
     EXPECT_EQ(result().status, RunStatus::Cancelled);
-    file.rules->upgradeLimit = 1s;
-    showFile();
-    consent();
-    EXPECT_EQ(result().status, RunStatus::TimedOut);
     sshd.stop();
     consent();
     EXPECT_EQ(result().status, RunStatus::NotStarted);
-    EXPECT_EQ(state().runs.size(), 3U);
+    EXPECT_EQ(state().runs.size(), 2U);
 }
 
 TEST_F(StepRunnerTest, ACommandThatAwaitsItsLoginIsDroppedButNotOneThatRuns)

@@ -447,7 +447,6 @@ TEST_F(GoAheadAlone, ALongCopyRaisesAnAlertAndGoesOn)
 {
     startCopy(u"backup"_s);
     const ClusterFile file = *bench.cluster.last->file;
-    EXPECT_EQ(wholeOfferOf(*state().current(), file).limit, 0ms);
     pass(20);
     EXPECT_EQ(stop(), std::nullopt);
     bench.cluster.clock.advance(file.rules->upgradeLimit);
