@@ -61,7 +61,7 @@ bool isConfiguration(const QString &path)
 /// An answer under another name can hold settings, too: that to a custom probe, and the configuration for browsers.
 QByteArray withoutSecretSettings(const QString &path, const QByteArray &content, const Redaction &redaction)
 {
-    if (path.endsWith("/config-client.json"_L1))
+    if (path.endsWith("/config-client.json"_L1) || path.endsWith("/license.json"_L1))
         return exportedClientConfiguration(content, redaction);
     const bool isUnderOtherName =
         path.endsWith(".json"_L1) && !isConfiguration(path) && looksLikeConfiguration(content);

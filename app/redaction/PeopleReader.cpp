@@ -135,6 +135,8 @@ void PeopleReader::takeAfterWord()
 void PeopleReader::takeInPath(QByteArrayView folder, qsizetype at)
 {
     const QByteArrayView before = m_cursor.text.first(m_cursor.name.begin);
+    if (equals(folder, "name") && (hasEnding(before, "/teams/") || hasEnding(before, "/channels/")))
+        return add(bareName(at));
     if (!before.endsWith('/') || !isAnyOf(folder, {"home", "username", "users"}))
         return;
     const TextRange range = bareName(at);

@@ -18,7 +18,8 @@ public:
     {
         const int first = word.front() | 0x20;
         return (next == ' ' || next == '/') && word.size() <= 8 &&
-               (first == 'u' || first == 'h' || first == 'r' || first == 'f' || first == 'e' || first == '-');
+               (first == 'u' || first == 'h' || first == 'r' || first == 'f' || first == 'e' || first == '-' ||
+                (first == 'n' && next == '/'));
     }
     void takeAfterWord();
     /// The cursor stands behind a `:` or `=`.

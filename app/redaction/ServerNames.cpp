@@ -35,7 +35,7 @@ bool isCalledAddress(QByteArrayView text, const HiddenRange &address)
     if (std::ranges::any_of(Leads, [before](std::string_view lead) { return hasEnding(before, lead); }))
         return true;
     const qsizetype colon = address.end + (charIn(text, address.end) == ']' ? 1 : 0);
-    if (charIn(text, colon) != ':')
+    if (charIn(text, colon) != ':' || hasEnding(before, "client ") || hasEnding(before, "client: "))
         return false;
     const int port = text.sliced(colon + 1, endOf(Digit, text, colon + 1) - colon - 1).toInt();
     return (port >= 10 && port < 1000) || std::ranges::count(Services, port) > 0;

@@ -172,6 +172,8 @@ ExportedConfiguration exportedConfiguration(const QByteArray &bytes, const Redac
 
 QByteArray exportedClientConfiguration(const QByteArray &bytes, const Redaction &redaction)
 {
+    // The licence's holder, and the sender of mails.
+    static const QStringList OfPeople{u"Name"_s, u"PhoneNumber"_s, u"FeedbackName"_s};
     const QJsonObject given = QJsonDocument::fromJson(bytes).object();
     QJsonObject settings = given;
     for (auto it = given.begin(); it != given.end(); ++it) {
@@ -181,7 +183,7 @@ QByteArray exportedClientConfiguration(const QByteArray &bytes, const Redaction 
             continue;
         if (key.endsWith("URL"_L1) || key.endsWith("Link"_L1))
             settings.insert(key, exportedUrl(text, redaction));
-        else if (key.endsWith("Text"_L1) && !key.endsWith("ButtonText"_L1))
+        else if ((key.endsWith("Text"_L1) && !key.endsWith("ButtonText"_L1)) || OfPeople.contains(key))
             settings.insert(key, markOf(text, redaction));
     }
     return settings == given ? bytes : QJsonDocument(settings).toJson(QJsonDocument::Compact);

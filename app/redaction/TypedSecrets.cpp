@@ -61,7 +61,7 @@ bool mayHoldSecret(const QString &command)
         uR"(|(?:\bsudo\b[^|;&]*?\s-[a-z]*S|passwd\b)[^|;&]*<<<\s*(?!["']?\*{4}))"
         uR"(|\b(?:mysql|mariadb)[\w-]*\s(?:[^|;&]*\s)?-p(?!["']?\*{4})\S)"
         uR"(|\b(?:pro|ua)\s+attach\s+[^\s"*-])"
-        uR"(|\b(?:wso2update|sshpass)[^;&|]*\s-p[\s="']*[^\s="'$*])"
+        uR"(|\b(?:wso2update|sshpass|mmctl)[^;&|]*\s-p[\s="']*[^\s="'$*])"
         uR"(|(?i:\s--?[\w-]*(?:(?:activation|api|access|secret|license)-?key|pass(?:word|wd)?|pw|token|secret|regcode)[\s=]+["']?[^\s"'*/~.-]))"_s);
     const auto looksSecret = [](const QString &text) { return Redaction().text(text) != text; };
     const QString masked = withoutSubstitutions(command);

@@ -380,7 +380,7 @@ bool RecordingFile::writeAnswer(const RecordedAnswer &given)
         http->detail = m_redaction.text(http->detail);
         if ((recorded.probe == "config"_L1 && http->status == 200) || looksLikeConfiguration(body))
             body = exportedConfiguration(body, m_redaction).bytes;
-        else if (recorded.probe == "config.client"_L1)
+        else if (recorded.probe == "config.client"_L1 || recorded.probe == "license.client"_L1)
             body = exportedClientConfiguration(body, m_redaction);
     }
     if (recorded.gossip)

@@ -34,6 +34,8 @@ TEST(People, GetPseudonymsWhileServersStay)
         {"write tcp 10.9.0.1:8065->203.0.113.9:51234", "write tcp 10.9.0.1:8065->ip-1:51234"},
         {"203.0.113.9 - greta [31/Dec/2026:10:00:00 +0000]", "ip-1 - user-1 [31/Dec/2026:10:00:00 +0000]"},
         {"mail.example.com refused greta@example.org", "mail.example.com refused user-1@example.invalid"},
+        {"client 203.0.113.9:443 left", "client ip-1:443 left"},
+        {"GET /api/v4/teams/name/legal/channels/name/quill-case", "GET /api/v4/teams/name/user-1/channels/name/user-2"},
         {"ssh greta@app1 and greta@app2.example.com", "ssh user-1@app1 and user-1@app2.example.com"},
         {R"({"by":"greta@laptop","steps":[{"by":"person"}]})", R"({"by":"user-1","steps":[{"by":"person"}]})"},
     };
@@ -58,6 +60,13 @@ TEST(People, LoseWhatTheyWroteInASentence)
     }
     const QString advice = u"Set Restart=always in the unit, and MM_LOGSETTINGS_FILELEVEL=DEBUG."_s;
     EXPECT_EQ(PeopleFilter().text(advice), advice);
+}
+
+TEST(People, IncludeTheHolderOfTheLicence)
+{
+    const QByteArray given = R"({"Name":"Greta Quill","PhoneNumber":"555 0100","SkuName":"Enterprise"})";
+    EXPECT_THAT(exportedClientConfiguration(given, Redaction()).toStdString(),
+                AllOf(Not(ContainsRegex("Quill|555 0100")), HasSubstr("Enterprise")));
 }
 
 TEST(EnvironmentErrors, RepeatNoPartOfAPassword)
