@@ -358,6 +358,8 @@ static void ruleStrangers(const RuleInput &input, Findings &findings)
         findings.add(Code::NodeUnasked, {node}, unaskedEvidence(seen));
     for (const auto &[key, seen] : unaskedStrangers)
         findings.add(Code::NodeUnasked, {}, unaskedEvidence(seen), key);
+    if (!input.file->repeatedNodes.empty()) // a stranger may be the node whose address is wrong
+        return;
     for (const auto &[key, seen] : strangers) {
         findings.add(Code::NodeUnexpected, {},
                      QJsonObject{{u"member"_s, memberEvidence(*seen.member)}, {u"by"_s, namesOf(input, seen.by)}}, key);

@@ -165,6 +165,11 @@ TEST_F(TypedInput, ARepeatedAddressIsUnknownAndAnUnknownCodeOnlyWarns)
         EXPECT_THAT(errors, HasSubstr("again has the same address as node1"));
         EXPECT_THAT(errors, HasSubstr("unknown code node.gone"));
     }
+    const QJsonValue whole = cluster.value(u"nodes");
+    nodes.removeAt(2);
+    cluster.insert(u"nodes"_s, nodes);
+    EXPECT_EQ(run(u"check"_s), 3) << "the member whose address is missing is no stranger";
+    cluster.insert(u"nodes"_s, whole);
 
     // Its probes still run, beside those of the same name.
     const auto probe = [](const QString &node, const QString &path) {
