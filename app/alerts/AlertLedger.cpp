@@ -74,6 +74,7 @@ QDateTime firstSignOf(const ClusterState &state, const Finding &finding)
 
 AlertLedger::AlertLedger(Severity least, const QJsonObject &stored) : m_least(least), m_step(stored[u"step"].toObject())
 {
+    m_servers = stored[u"servers"].toVariant().toStringList();
     for (const QStringView list : {u"told", u"ended"}) {
         for (const QJsonValue each : stored[list].toArray()) {
             const std::optional<Incident> current = incidentFrom(each[u"current"].toObject());
@@ -119,8 +120,11 @@ QJsonObject AlertLedger::stored() const
                                 {u"causes"_s, QJsonArray::fromStringList(told.causes)},
                                 {u"status"_s, int(told.isUnverified)}});
     }
-    const QJsonObject json{{u"told"_s, open}, {u"ended"_s, unverified}, {u"step"_s, m_step}};
-    return m_state ? withoutPeople(json, *m_state) : json;
+    QJsonObject json{{u"told"_s, open}, {u"ended"_s, unverified}, {u"step"_s, m_step}};
+    if (m_state)
+        json = withoutPeople(json, *m_state);
+    json.insert(u"servers"_s, QJsonArray::fromStringList(m_servers));
+    return json;
 }
 
 void AlertLedger::introduce(const QJsonArray &waiting)
@@ -145,6 +149,11 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
 {
     if (state->isPaused || state->isFirstSweep || (!incidents.hasLooked() && !state->isOffline))
         return {};
+    if (!m_state || m_state->file != state->file) {
+        const QStringList former = std::exchange(m_servers, serverDigestsOf(*state->file));
+        if (!former.isEmpty() && std::ranges::find_first_of(former, m_servers) == former.end())
+            introduce({}); // what was told was about another cluster
+    }
     if (!std::exchange(m_state, state)) { // a node may have been renamed since
         const Recovery recovery(*state);
         for (Told &told : m_told) {

@@ -69,6 +69,7 @@ private:
 
     Severity m_least;
     ClusterStatePtr m_state;
+    QStringList m_servers; ///< see serverDigestsOf()
     std::list<Told> m_told;
     std::map<QString, TimePoint> m_settledAt;    ///< by the incident's key
     std::map<QString, TimePoint> m_awaitedSince; ///< what the recorder has yet to tell

@@ -98,6 +98,22 @@ private:
     AlertLedger m_ledger{Severity::Warning, {}};
 };
 
+TEST(Ledger, AnAlertOnOtherServersDoesNotStandForTheNewOnes)
+{
+    AlertedSite site(1);
+    site.file.publicUrl.clear();
+    site.restart();
+    site.down = {1};
+    site.run(2min);
+    site.restart();
+    site.run(2min);
+    EXPECT_EQ(site.events(), "opened");
+    site.file.nodes.front().url = QUrl(u"http://10.9.9.9:8065"_s);
+    site.restart();
+    site.run(2min);
+    EXPECT_EQ(site.events(), "opened changed") << site.transcript();
+}
+
 TEST(Ledger, AClosingMessageSaysWhatShowedThatItIsOver)
 {
     AlertedSite site(3);
