@@ -80,7 +80,9 @@ void GuideFollow::end(int status)
     for (const GuideText &left : m_guide ? m_guide->locksLeft() : std::vector<GuideText>())
         complain(m_terminal.errors, left.english());
     if (status == ExitUnknown && m_guide && !m_guide->state().isOver()) {
-        m_isLeft = m_guide->goAhead() || awaitsWordOnUsers();
+        const ProcedureStep *step = m_guide->state().current();
+        const bool mayBeDown = step && !step->worked.isEmpty();
+        m_isLeft = m_guide->goAhead() || mayBeDown || asksAboutUsers();
         perform({Action::Quit});
         if (m_isLeft)
             perform({Action::Leave});

@@ -82,8 +82,8 @@ private:
     void answerRun(bool isAll);
     /// With nobody to type, a run that needs a person ends the command.
     void endIfDeserted();
-    /// A soak has proven nothing, and nobody is there to say whether users can work.
-    bool awaitsWordOnUsers() const;
+    /// A soak has proven nothing, so a person has to say whether users can work.
+    bool asksAboutUsers() const;
     const RunStop *stop() const { return m_guide ? m_guide->stop() : nullptr; }
     bool awaitsBaseline();
     void answerYes();

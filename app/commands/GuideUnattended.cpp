@@ -9,15 +9,15 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-bool GuideFollow::awaitsWordOnUsers() const
+bool GuideFollow::asksAboutUsers() const
 {
     const GateStatus *question = m_guide ? rollout()->question() : nullptr;
-    return m_isDeserted && question && question->gate.kind == GateKind::NoWorse;
+    return question && question->gate.kind == GateKind::NoWorse;
 }
 
 void GuideFollow::endIfDeserted()
 {
-    if (awaitsWordOnUsers() && !m_isFinished && !m_asked) { // users may still come, and answer it
+    if (m_isDeserted && asksAboutUsers() && !m_isFinished && !m_asked) { // users may still come, and answer it
         m_unprovenSince = m_unprovenSince.value_or(m_clock.now());
         if (m_clock.now() - *m_unprovenSince < std::chrono::seconds(30))
             return;
