@@ -162,6 +162,16 @@ TEST_F(UncountedUsers, OnlyAPersonEndsTheSoak)
     EXPECT_EQ(step(), "node2.drain");
 }
 
+TEST_F(UncountedUsers, LeavingTheQuestionRaisesAnAlert)
+{
+    ASSERT_NO_FATAL_FAILURE(upgrade(false, true));
+    guide->interrupt();
+    EXPECT_TRUE(guide->hasStopped());
+    EXPECT_TRUE(watched->runUntil(std::chrono::seconds(10), [this] {
+        return std::ranges::count(watched->state().findings, Code::UpgradeStopped, &Finding::code) > 0;
+    }));
+}
+
 TEST_F(UncountedUsers, TheCanaryProvesAGoodVersion)
 {
     ASSERT_NO_FATAL_FAILURE(upgrade(true, false));
