@@ -3238,6 +3238,34 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Now on %1.</source>
         <translation>Jetzt auf Version %1.</translation>
     </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>Der Durchlauf wurde gestoppt. %1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>Der Durchlauf wartet auf Ihre Antwort.</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcall testet die Zugänge</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcall führt die Schritte aus und stoppt bei allem Unerwarteten</translation>
+    </message>
+    <message>
+        <source>nodes serving: %1 of %2</source>
+        <translation>Knoten im Betrieb: %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>noch %1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1 (pausiert)</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3436,10 +3464,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Nachgewiesen</translation>
     </message>
     <message>
-        <source>Overridden by %1 at %2: %3</source>
-        <translation>Übergangen von %1 (%2): %3</translation>
-    </message>
-    <message>
         <source>Expected: %1</source>
         <translation>Erwartet: %1</translation>
     </message>
@@ -3458,30 +3482,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Any critical finding starts it again.</source>
         <translation>Bei jedem kritischen Befund beginnt sie von vorn.</translation>
-    </message>
-    <message>
-        <source>Overridden (%1)</source>
-        <translation>Übergangen (%1)</translation>
-    </message>
-    <message>
-        <source>By %1 at %2</source>
-        <translation>Von %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Confirmed by people, not proven (%1)</source>
-        <translation>Nur bestätigt, nicht nachgewiesen (%1)</translation>
-    </message>
-    <message>
-        <source>How long each node was away</source>
-        <translation>Ausfallzeit je Knoten</translation>
-    </message>
-    <message>
-        <source>%1: out of the proxy for %2, stopped for %3</source>
-        <translation>%1: %2 nicht im Proxy, %3 gestoppt</translation>
-    </message>
-    <message>
-        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
-        <translation>%1: noch außer Betrieb. Bisher %2 nicht im Proxy, %3 gestoppt</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -3528,14 +3528,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Bietet es nicht mehr an; das Protokoll bleibt erhalten</translation>
     </message>
     <message>
-        <source>Still to be undone, in this order</source>
-        <translation>Noch rückgängig zu machen, in dieser Reihenfolge</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>Nichts.</translation>
-    </message>
-    <message>
         <source>Only the first %1 are listed.</source>
         <translation>Nur die ersten %1 sind aufgeführt.</translation>
     </message>
@@ -3550,10 +3542,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>This needs new output, or an override.</source>
         <translation>Hier hilft nur eine neue Ausgabe oder das Übergehen.</translation>
-    </message>
-    <message>
-        <source>What users experienced</source>
-        <translation>Auswirkung auf die Benutzer</translation>
     </message>
     <message>
         <source>What undoing does not bring back</source>
@@ -3622,10 +3610,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Etwas könnte schlechter laufen. Die Klärung dauert bis zu drei Minuten.</translation>
     </message>
     <message>
-        <source>Inconclusive comparisons (%1)</source>
-        <translation>Vergleiche ohne klares Ergebnis (%1)</translation>
-    </message>
-    <message>
         <source>Not proven</source>
         <translation>Nicht belegt</translation>
     </message>
@@ -3690,10 +3674,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Befehle</translation>
     </message>
     <message>
-        <source>Not checked, because Rollcall could not see it</source>
-        <translation>Nicht geprüft, weil Rollcall es nicht sehen konnte</translation>
-    </message>
-    <message>
         <source>Plan the Upgrade to PostgreSQL %1 First</source>
         <translation>Zuerst Upgrade auf PostgreSQL %1 planen</translation>
     </message>
@@ -3704,10 +3684,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Check Now</source>
         <translation>Jetzt prüfen</translation>
-    </message>
-    <message>
-        <source>What was compared</source>
-        <translation>Was verglichen wurde</translation>
     </message>
 </context>
 <context>
@@ -9514,10 +9490,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Der Cluster wurde eine Zeit lang nicht überwacht.</translation>
     </message>
     <message>
-        <source>Aborted at {time}: {reason}</source>
-        <translation>Abgebrochen ({time}): {reason}</translation>
-    </message>
-    <message>
         <source>Not complete yet.</source>
         <translation>Noch nicht abgeschlossen.</translation>
     </message>
@@ -9544,14 +9516,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Ended</source>
         <translation>Ende</translation>
-    </message>
-    <message>
-        <source>How long each server was away</source>
-        <translation>Ausfallzeit je Server</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>Server</translation>
     </message>
     <message>
         <source>Out of the proxy</source>
@@ -11169,18 +11133,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     <message>
         <source>What users experienced</source>
         <translation>Auswirkung auf die Benutzer</translation>
-    </message>
-    <message>
-        <source>Complete. Every condition held.</source>
-        <translation>Abgeschlossen. Alle Prüfpunkte waren erfüllt.</translation>
-    </message>
-    <message>
-        <source>Complete, with overridden conditions.</source>
-        <translation>Abgeschlossen, mit übergangenen Prüfpunkten.</translation>
-    </message>
-    <message>
-        <source>Overridden conditions</source>
-        <translation>Übergangene Prüfpunkte</translation>
     </message>
     <message>
         <source>Longest gap without a good answer: {value}.</source>
@@ -15880,10 +15832,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>Falls schon Befehle dieses Schritts ausgeführt wurden, machen Sie sie jetzt rückgängig. Sonst kann das nächste Neuladen des Proxys die Benutzer aussperren.</translation>
-    </message>
-    <message>
-        <source>Complete. At least one comparison was inconclusive.</source>
-        <translation>Abgeschlossen. Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
     </message>
     <message>
         <source>Failed requests of users, in all: {value}.</source>
@@ -20725,10 +20673,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Bis zum Ende sperrt Rollcall jeden Host, auf dem es sudo nutzt, für andere Durchläufe.</translation>
     </message>
     <message>
-        <source>The copy on {host} has taken more than {time}.</source>
-        <translation>Das Kopieren auf {host} dauert schon länger als {time}.</translation>
-    </message>
-    <message>
         <source>Something started it again, or install.service in the cluster file names another service.</source>
         <translation>Etwas hat den Dienst wieder gestartet, oder install.service in der Clusterdatei nennt einen anderen Dienst.</translation>
     </message>
@@ -21011,6 +20955,102 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Set the old values again on {nodes}.</source>
         <translation>Auf {nodes} die alten Werte wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>What was compared</source>
+        <translation>Was verglichen wurde</translation>
+    </message>
+    <message>
+        <source>Overridden ({count})</source>
+        <translation>Übergangen ({count})</translation>
+    </message>
+    <message>
+        <source>Overridden by {who} at {time}: {why}</source>
+        <translation>Übergangen von {who} ({time}): {why}</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}.</source>
+        <translation>Abgebrochen ({time}).</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {why}</source>
+        <translation>Abgebrochen ({time}): {why}</translation>
+    </message>
+    <message>
+        <source>Complete at {time}, with overridden conditions.</source>
+        <translation>Abgeschlossen ({time}), mit übergangenen Prüfpunkten.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Some conditions could not be checked.</source>
+        <translation>Abgeschlossen ({time}). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. At least one comparison was inconclusive.</source>
+        <translation>Abgeschlossen ({time}). Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Every condition held.</source>
+        <translation>Abgeschlossen ({time}). Alle Prüfpunkte waren erfüllt.</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>Ausfallzeit je Knoten</translation>
+    </message>
+    <message>
+        <source>{node}: out of the proxy for {out}, stopped for {down}</source>
+        <translation>{node}: {out} nicht im Proxy, {down} gestoppt</translation>
+    </message>
+    <message>
+        <source>{node}: still away. Out of the proxy for {out} so far, stopped for {down}</source>
+        <translation>{node}: noch außer Betrieb. Bisher {out} nicht im Proxy, {down} gestoppt</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Nicht geprüft, weil Rollcall es nicht sehen konnte</translation>
+    </message>
+    <message>
+        <source>Inconclusive comparisons ({count})</source>
+        <translation>Vergleiche ohne klares Ergebnis ({count})</translation>
+    </message>
+    <message>
+        <source>By {who} at {time}</source>
+        <translation>Von {who} ({time})</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven ({count})</source>
+        <translation>Nur bestätigt, nicht nachgewiesen ({count})</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>Noch rückgängig zu machen, in dieser Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Nichts.</translation>
+    </message>
+    <message>
+        <source>What undoing does not bring back</source>
+        <translation>Was sich nicht wiederherstellen lässt</translation>
+    </message>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: {why}</source>
+        <translation>Das Protokoll lässt sich nicht schreiben, daher geht das Verfahren nicht weiter: {why}</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: {why}</source>
+        <translation>Andere Programme auf diesem Rechner wissen nichts von dem Verfahren und melden es vielleicht als Störung: {why}</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: {why}</source>
+        <translation>Die Goroutinen eines Knotens können nicht gespeichert werden und gehen bei einem Neustart verloren: {why}</translation>
+    </message>
+    <message>
+        <source>A command on {host} has been running for more than {time}.</source>
+        <translation>Ein Befehl auf {host} läuft schon länger als {time}.</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare this activity: {activity}.</source>
+        <translation>Es gab zu wenige Anfragen, um diese Aktivität zu vergleichen: {activity}.</translation>
     </message>
 </context>
 <context>
@@ -22986,6 +23026,29 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
 </context>
 <context>
+    <name>rollcall::DraftActions</name>
+    <message>
+        <source>Open the result of a trial</source>
+        <translation>Ergebnis eines Probelaufs öffnen</translation>
+    </message>
+    <message>
+        <source>Forget the trial</source>
+        <translation>Probelauf verwerfen</translation>
+    </message>
+    <message>
+        <source>Its result is deleted, and the plan goes back to guesses.</source>
+        <translation>Sein Ergebnis wird gelöscht, und der Plan beruht wieder auf Schätzungen.</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>&amp;Verwerfen</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>Plan exportieren</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::EmptyBoard</name>
     <message>
         <source>No cluster is open</source>
@@ -23670,6 +23733,17 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
 </context>
 <context>
+    <name>rollcall::GuideController</name>
+    <message>
+        <source>A command is still running. Wait for it, or stop it first.</source>
+        <translation>Ein Befehl läuft noch. Warten Sie ihn ab, oder stoppen Sie ihn zuerst.</translation>
+    </message>
+    <message>
+        <source>A step has begun meanwhile, so the way back has changed.</source>
+        <translation>Inzwischen hat ein Schritt begonnen, daher hat sich der Rückweg geändert.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuideDraft</name>
     <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
@@ -23860,16 +23934,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
 <context>
     <name>rollcall::GuidePage</name>
     <message>
-        <source>This did not work</source>
-        <translation>Das hat nicht funktioniert</translation>
-    </message>
-    <message>
         <source>Copied the command.</source>
         <translation>Der Befehl ist kopiert.</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>S&amp;tarten</translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -23880,64 +23946,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Fügen Sie zuerst die Ausgabe des Befehls ein.</translation>
     </message>
     <message>
-        <source>Override</source>
-        <translation>Übergehen</translation>
-    </message>
-    <message>
-        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
-        <translation>Weitermachen, obwohl dies nicht nachgewiesen ist? Der Grund bleibt bis zum Ende sichtbar und steht im Bericht.</translation>
-    </message>
-    <message>
-        <source>&amp;Override</source>
-        <translation>Über&amp;gehen</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Grund</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>Nichts.</translation>
-    </message>
-    <message>
-        <source>Abort</source>
-        <translation>Verfahren beenden</translation>
-    </message>
-    <message>
-        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
-        <translation>Dieses Verfahren beenden? Es lässt sich danach nicht fortsetzen. Als Nächstes sehen Sie die Befehle, mit denen Sie es rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>&amp;Abort</source>
-        <translation>B&amp;eenden</translation>
-    </message>
-    <message>
-        <source>To be undone, in this order</source>
-        <translation>Rückgängig zu machen, in dieser Reihenfolge</translation>
-    </message>
-    <message>
-        <source>Reason (optional)</source>
-        <translation>Grund (optional)</translation>
-    </message>
-    <message>
-        <source>Cannot write the file</source>
-        <translation>Die Datei lässt sich nicht schreiben</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Wrote %1</source>
-        <translation>Gespeichert: %1</translation>
-    </message>
-    <message>
-        <source>Export the plan</source>
-        <translation>Plan exportieren</translation>
-    </message>
-    <message>
-        <source>Export the report</source>
-        <translation>Bericht exportieren</translation>
     </message>
     <message>
         <source>Details</source>
@@ -23988,91 +23998,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Der Bericht als HTML oder, wenn der Dateiname auf .json endet, als JSON</translation>
     </message>
     <message>
-        <source>Aborted at %1.</source>
-        <translation>Abgebrochen (%1).</translation>
-    </message>
-    <message>
-        <source>Aborted at %1: %2</source>
-        <translation>Abgebrochen (%1): %2</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Every condition held.</source>
-        <translation>Abgeschlossen (%1). Alle Prüfpunkte waren erfüllt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Complete at %1, with %n overridden condition(s).</source>
-        <translation>
-            <numerusform>Abgeschlossen (%1), mit %n übergangenem Prüfpunkt.</numerusform>
-            <numerusform>Abgeschlossen (%1), mit %n übergangenen Prüfpunkten.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>upgrade, update, rolling restart, add node, remove node</source>
         <translation>Upgrade, Update, Neustart, Knoten hinzufügen, Knoten entfernen</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation>Ein Befehl läuft noch. Warten Sie auf ihn oder stoppen Sie ihn, bevor Sie abbrechen.</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on this computer</source>
-        <translation>Nicht enthalten: selbst auf diesem Computer ausführen</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on %1</source>
-        <translation>Nicht enthalten: selbst auf %1 ausführen</translation>
-    </message>
-    <message>
-        <source>On %1 (ssh %2)</source>
-        <translation>Auf %1 (ssh %2)</translation>
-    </message>
-    <message>
-        <source>Open your terminal with these commands?</source>
-        <translation>Ihr Terminal mit diesen Befehlen öffnen?</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt den Rest, und jeder Befehl darf bis zu %1 dauern. Verlangt ssh oder sudo ein Passwort, öffnet sich stattdessen Ihr Terminal.</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>A&amp;usführen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Stop waiting</source>
-        <translation>Nicht mehr warten</translation>
-    </message>
-    <message>
-        <source>Stop the command</source>
-        <translation>Befehl stoppen</translation>
-    </message>
-    <message>
-        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation>Der Befehl läuft vielleicht noch, und sein Ergebnis wird nicht festgehalten. Prüfen Sie den Host, bevor Sie ihn erneut ausführen.</translation>
-    </message>
-    <message>
-        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation>Das beendet den Befehl, wenn nötig mit sudo, und lässt die folgenden aus. Seine Arbeit bleibt vielleicht halb fertig.</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Stoppen</translation>
-    </message>
-    <message>
-        <source>Keep Waiting</source>
-        <translation>Weiter warten</translation>
-    </message>
-    <message>
-        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
-        <translation>Das beendet den Ablauf und führt Sie Schritt für Schritt zurück. Nichts läuft ohne Ihre Zustimmung.</translation>
-    </message>
-    <message>
-        <source>&amp;Roll Back</source>
-        <translation>&amp;Zurückrollen</translation>
     </message>
     <message>
         <source>Conditions</source>
@@ -24081,18 +24008,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Be guided back to where this began</source>
         <translation>Zum Ausgangszustand zurückführen lassen</translation>
-    </message>
-    <message>
-        <source>nodes serving: %1 of %2</source>
-        <translation>Knoten im Betrieb: %1 von %2</translation>
-    </message>
-    <message>
-        <source>On this computer</source>
-        <translation>Auf diesem Rechner</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
-        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt die übrigen, und jeder darf bis zu %1 dauern.</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -24111,40 +24026,12 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Plan e&amp;xportieren…</translation>
     </message>
     <message>
-        <source>This is production.</source>
-        <translation>Dies ist die Produktionsumgebung.</translation>
-    </message>
-    <message>
-        <source>Complete at %1. At least one comparison was inconclusive.</source>
-        <translation>Abgeschlossen (%1). Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
-    </message>
-    <message>
         <source>Enter does not confirm this. Click the button or press Space.</source>
         <translation>Die Eingabetaste bestätigt dies nicht. Klicken Sie auf die Schaltfläche oder drücken Sie die Leertaste.</translation>
     </message>
     <message>
-        <source>Forget the trial</source>
-        <translation>Probelauf verwerfen</translation>
-    </message>
-    <message>
-        <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation>Sein Ergebnis wird gelöscht, und der Plan beruht wieder auf Schätzungen.</translation>
-    </message>
-    <message>
-        <source>&amp;Forget</source>
-        <translation>&amp;Verwerfen</translation>
-    </message>
-    <message>
-        <source>Open the result of a trial</source>
-        <translation>Ergebnis eines Probelaufs öffnen</translation>
-    </message>
-    <message>
         <source>Another procedure is under way. Finish or abort it first.</source>
         <translation>Ein anderes Verfahren läuft noch. Schließen Sie es zuerst ab oder beenden Sie es.</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it, then roll back.</source>
-        <translation>Ein Befehl läuft noch. Warten Sie ihn ab oder stoppen Sie ihn, und rollen Sie dann zurück.</translation>
     </message>
     <message>
         <source>Question</source>
@@ -24194,42 +24081,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>Um die Schritte auszuführen, braucht Rollcall ssh-Zugänge. Tragen Sie sie auf der Seite Einrichtung ein.</translation>
     </message>
-    <message>
-        <source>The run has stopped. %1</source>
-        <translation>Der Durchlauf wurde gestoppt. %1</translation>
-    </message>
-    <message>
-        <source>The run waits for your answer.</source>
-        <translation>Der Durchlauf wartet auf Ihre Antwort.</translation>
-    </message>
-    <message>
-        <source>Rollcall is trying the logins</source>
-        <translation>Rollcall testet die Zugänge</translation>
-    </message>
-    <message>
-        <source>Rollcall is running the steps, and stops at anything unexpected</source>
-        <translation>Rollcall führt die Schritte aus und stoppt bei allem Unerwarteten</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>noch %1</translation>
-    </message>
-    <message>
-        <source>%1 (paused)</source>
-        <translation>%1 (pausiert)</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Some conditions could not be checked.</source>
-        <translation>Abgeschlossen (%1). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Warnungen</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt den Rest. Verlangt ssh oder sudo ein Passwort, öffnet sich stattdessen Ihr Terminal.</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::GuideRowView</name>
@@ -24272,21 +24123,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Quotation</source>
         <translation>Auszug</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideSession</name>
-    <message>
-        <source>The journal cannot be written, so the procedure does not go on: %1</source>
-        <translation>Das Protokoll lässt sich nicht schreiben, daher geht das Verfahren nicht weiter: %1</translation>
-    </message>
-    <message>
-        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
-        <translation>Andere Programme auf diesem Rechner wissen nichts von dem Verfahren und melden es vielleicht als Störung: %1</translation>
-    </message>
-    <message>
-        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
-        <translation>Die Goroutinen eines Knotens können nicht gespeichert werden und gehen bei einem Neustart verloren: %1</translation>
     </message>
 </context>
 <context>
@@ -26385,6 +26221,145 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Copied the command.</source>
         <translation>Der Befehl ist kopiert.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProcedureDialogs</name>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation>Nicht enthalten: selbst auf diesem Computer ausführen</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>Nicht enthalten: selbst auf %1 ausführen</translation>
+    </message>
+    <message>
+        <source>On this computer</source>
+        <translation>Auf diesem Rechner</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>Auf %1 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>Rückgängig zu machen, in dieser Reihenfolge</translation>
+    </message>
+    <message>
+        <source>This did not work</source>
+        <translation>Das hat nicht funktioniert</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>Dies ist die Produktionsumgebung.</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>A&amp;usführen</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>S&amp;tarten</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>Grund (optional)</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>Verfahren beenden</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>Dieses Verfahren beenden? Es lässt sich danach nicht fortsetzen. Als Nächstes sehen Sie die Befehle, mit denen Sie es rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>B&amp;eenden</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>Nicht mehr warten</translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation>Befehl stoppen</translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation>Der Befehl läuft vielleicht noch, und sein Ergebnis wird nicht festgehalten. Prüfen Sie den Host, bevor Sie ihn erneut ausführen.</translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation>Das beendet den Befehl, wenn nötig mit sudo, und lässt die folgenden aus. Seine Arbeit bleibt vielleicht halb fertig.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Stoppen</translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation>Weiter warten</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>Übergehen</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>Weitermachen, obwohl dies nicht nachgewiesen ist? Der Grund bleibt bis zum Ende sichtbar und steht im Bericht.</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>Über&amp;gehen</translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation>Ihr Terminal mit diesen Befehlen öffnen?</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt den Rest. Verlangt ssh oder sudo ein Passwort, öffnet sich stattdessen Ihr Terminal.</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest.</source>
+        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt den Rest.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
+        <translation>Das beendet den Ablauf und führt Sie Schritt für Schritt zurück. Nichts läuft ohne Ihre Zustimmung.</translation>
+    </message>
+    <message>
+        <source>&amp;Roll Back</source>
+        <translation>&amp;Zurückrollen</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>Die Datei lässt sich nicht schreiben</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>Gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>Bericht exportieren</translation>
     </message>
 </context>
 <context>

@@ -316,16 +316,6 @@
     </message>
 </context>
 <context>
-    <name>rollcall::GuidePage</name>
-    <message numerus="yes">
-        <source>Complete at %1, with %n overridden condition(s).</source>
-        <translation>
-            <numerusform>Complete at %1, with one overridden condition.</numerusform>
-            <numerusform>Complete at %1, with %n overridden conditions.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>rollcall::MainWindow</name>
     <message numerus="yes">
         <source>%1 – %n critical</source>

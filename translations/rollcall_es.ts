@@ -3238,6 +3238,34 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Now on %1.</source>
         <translation>Ya en la versión %1.</translation>
     </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>La ejecución se ha detenido. %1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>La ejecución espera su respuesta.</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcall está probando los accesos</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcall está ejecutando los pasos y se detiene ante cualquier imprevisto</translation>
+    </message>
+    <message>
+        <source>nodes serving: %1 of %2</source>
+        <translation>nodos en servicio: %1 de %2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>tiempo restante: %1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1 (en pausa)</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3436,10 +3464,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Verificado</translation>
     </message>
     <message>
-        <source>Overridden by %1 at %2: %3</source>
-        <translation>Omitido por %1 (%2): %3</translation>
-    </message>
-    <message>
         <source>Expected: %1</source>
         <translation>Se espera: %1</translation>
     </message>
@@ -3458,30 +3482,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Any critical finding starts it again.</source>
         <translation>Cualquier hallazgo crítico lo reinicia.</translation>
-    </message>
-    <message>
-        <source>Overridden (%1)</source>
-        <translation>Omitidas (%1)</translation>
-    </message>
-    <message>
-        <source>By %1 at %2</source>
-        <translation>Por %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Confirmed by people, not proven (%1)</source>
-        <translation>Confirmadas a mano, sin verificar (%1)</translation>
-    </message>
-    <message>
-        <source>How long each node was away</source>
-        <translation>Tiempo fuera de servicio de cada nodo</translation>
-    </message>
-    <message>
-        <source>%1: out of the proxy for %2, stopped for %3</source>
-        <translation>%1: fuera del proxy durante %2, detenido durante %3</translation>
-    </message>
-    <message>
-        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
-        <translation>%1: sigue fuera de servicio. Lleva %2 fuera del proxy; detenido durante %3</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -3528,14 +3528,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Deja de ofrecerlo; el diario se conserva</translation>
     </message>
     <message>
-        <source>Still to be undone, in this order</source>
-        <translation>Queda por deshacer, en este orden</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>Nada.</translation>
-    </message>
-    <message>
         <source>Only the first %1 are listed.</source>
         <translation>Solo se muestran los primeros %1 elementos.</translation>
     </message>
@@ -3550,10 +3542,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>This needs new output, or an override.</source>
         <translation>Hace falta una salida nueva, u omitirlo.</translation>
-    </message>
-    <message>
-        <source>What users experienced</source>
-        <translation>Lo que notaron los usuarios</translation>
     </message>
     <message>
         <source>What undoing does not bring back</source>
@@ -3622,10 +3610,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Algo puede haber empeorado. Averiguarlo lleva hasta tres minutos.</translation>
     </message>
     <message>
-        <source>Inconclusive comparisons (%1)</source>
-        <translation>Comparaciones no concluyentes (%1)</translation>
-    </message>
-    <message>
         <source>Not proven</source>
         <translation>Sin demostrar</translation>
     </message>
@@ -3690,10 +3674,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Comandos</translation>
     </message>
     <message>
-        <source>Not checked, because Rollcall could not see it</source>
-        <translation>Sin comprobar, porque Rollcall no pudo verlo</translation>
-    </message>
-    <message>
         <source>Plan the Upgrade to PostgreSQL %1 First</source>
         <translation>Planificar primero la actualización a PostgreSQL %1</translation>
     </message>
@@ -3704,10 +3684,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Check Now</source>
         <translation>Comprobar ahora</translation>
-    </message>
-    <message>
-        <source>What was compared</source>
-        <translation>Qué se comparó</translation>
     </message>
 </context>
 <context>
@@ -7024,10 +7000,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>El clúster estuvo un tiempo sin supervisión.</translation>
     </message>
     <message>
-        <source>Aborted at {time}: {reason}</source>
-        <translation>Abortado ({time}): {reason}</translation>
-    </message>
-    <message>
         <source>Not complete yet.</source>
         <translation>Aún sin completar.</translation>
     </message>
@@ -7054,14 +7026,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Ended</source>
         <translation>Fin</translation>
-    </message>
-    <message>
-        <source>How long each server was away</source>
-        <translation>Tiempo fuera de servicio de cada servidor</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>Servidor</translation>
     </message>
     <message>
         <source>Out of the proxy</source>
@@ -11169,18 +11133,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>What users experienced</source>
         <translation>Lo que notaron los usuarios</translation>
-    </message>
-    <message>
-        <source>Complete. Every condition held.</source>
-        <translation>Completado. Se cumplieron todas las condiciones.</translation>
-    </message>
-    <message>
-        <source>Complete, with overridden conditions.</source>
-        <translation>Completado, con condiciones omitidas.</translation>
-    </message>
-    <message>
-        <source>Overridden conditions</source>
-        <translation>Condiciones omitidas</translation>
     </message>
     <message>
         <source>Longest gap without a good answer: {value}.</source>
@@ -15880,10 +15832,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>Si ya se ejecutó algún comando de este paso, deshágalo ahora. De lo contrario, la próxima recarga del proxy puede dejar sin servicio a los usuarios.</translation>
-    </message>
-    <message>
-        <source>Complete. At least one comparison was inconclusive.</source>
-        <translation>Completado. Al menos una comparación no fue concluyente.</translation>
     </message>
     <message>
         <source>Failed requests of users, in all: {value}.</source>
@@ -20725,10 +20673,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Hasta el final, Rollcall bloquea para otras ejecuciones cada host en el que usa sudo.</translation>
     </message>
     <message>
-        <source>The copy on {host} has taken more than {time}.</source>
-        <translation>La copia en {host} lleva más de {time}.</translation>
-    </message>
-    <message>
         <source>Something started it again, or install.service in the cluster file names another service.</source>
         <translation>Algo lo ha vuelto a iniciar, o install.service nombra otro servicio en el archivo del clúster.</translation>
     </message>
@@ -21011,6 +20955,102 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Set the old values again on {nodes}.</source>
         <translation>Restablecer los valores anteriores en {nodes}.</translation>
+    </message>
+    <message>
+        <source>What was compared</source>
+        <translation>Qué se comparó</translation>
+    </message>
+    <message>
+        <source>Overridden ({count})</source>
+        <translation>Omitidas ({count})</translation>
+    </message>
+    <message>
+        <source>Overridden by {who} at {time}: {why}</source>
+        <translation>Omitido por {who} ({time}): {why}</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}.</source>
+        <translation>Abortado ({time}).</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {why}</source>
+        <translation>Abortado ({time}): {why}</translation>
+    </message>
+    <message>
+        <source>Complete at {time}, with overridden conditions.</source>
+        <translation>Completado ({time}), con condiciones omitidas.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Some conditions could not be checked.</source>
+        <translation>Completado ({time}). Algunas condiciones no se pudieron comprobar.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. At least one comparison was inconclusive.</source>
+        <translation>Completado ({time}). Al menos una comparación no fue concluyente.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Every condition held.</source>
+        <translation>Completado ({time}). Se cumplieron todas las condiciones.</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>Tiempo fuera de servicio de cada nodo</translation>
+    </message>
+    <message>
+        <source>{node}: out of the proxy for {out}, stopped for {down}</source>
+        <translation>{node}: fuera del proxy durante {out}, detenido durante {down}</translation>
+    </message>
+    <message>
+        <source>{node}: still away. Out of the proxy for {out} so far, stopped for {down}</source>
+        <translation>{node}: sigue fuera de servicio. Lleva {out} fuera del proxy; detenido durante {down}</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Sin comprobar, porque Rollcall no pudo verlo</translation>
+    </message>
+    <message>
+        <source>Inconclusive comparisons ({count})</source>
+        <translation>Comparaciones no concluyentes ({count})</translation>
+    </message>
+    <message>
+        <source>By {who} at {time}</source>
+        <translation>Por {who} ({time})</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven ({count})</source>
+        <translation>Confirmadas a mano, sin verificar ({count})</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>Queda por deshacer, en este orden</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Nada.</translation>
+    </message>
+    <message>
+        <source>What undoing does not bring back</source>
+        <translation>Lo que no se recupera al deshacer</translation>
+    </message>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: {why}</source>
+        <translation>No se puede escribir el diario, así que el procedimiento no continúa: {why}</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: {why}</source>
+        <translation>Otros programas de este equipo desconocen el procedimiento y pueden notificarlo como un fallo: {why}</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: {why}</source>
+        <translation>No se pueden guardar las goroutines de un nodo, y se perderán al reiniciarlo: {why}</translation>
+    </message>
+    <message>
+        <source>A command on {host} has been running for more than {time}.</source>
+        <translation>Un comando en {host} lleva más de {time} en ejecución.</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare this activity: {activity}.</source>
+        <translation>No se vieron suficientes solicitudes para comparar esta actividad: {activity}.</translation>
     </message>
 </context>
 <context>
@@ -22986,6 +23026,29 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
 </context>
 <context>
+    <name>rollcall::DraftActions</name>
+    <message>
+        <source>Open the result of a trial</source>
+        <translation>Abrir el resultado de una prueba</translation>
+    </message>
+    <message>
+        <source>Forget the trial</source>
+        <translation>Olvidar la prueba</translation>
+    </message>
+    <message>
+        <source>Its result is deleted, and the plan goes back to guesses.</source>
+        <translation>Se elimina su resultado y el plan vuelve a las estimaciones.</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>&amp;Olvidar</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>Exportar el plan</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::EmptyBoard</name>
     <message>
         <source>No cluster is open</source>
@@ -23670,6 +23733,17 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
 </context>
 <context>
+    <name>rollcall::GuideController</name>
+    <message>
+        <source>A command is still running. Wait for it, or stop it first.</source>
+        <translation>Aún hay un comando en ejecución. Espere a que termine o deténgalo primero.</translation>
+    </message>
+    <message>
+        <source>A step has begun meanwhile, so the way back has changed.</source>
+        <translation>Mientras tanto ha comenzado un paso, por lo que la reversión ha cambiado.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuideDraft</name>
     <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
@@ -23860,16 +23934,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
 <context>
     <name>rollcall::GuidePage</name>
     <message>
-        <source>This did not work</source>
-        <translation>No funcionó</translation>
-    </message>
-    <message>
         <source>Copied the command.</source>
         <translation>Comando copiado.</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>&amp;Iniciar</translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -23880,68 +23946,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Pegue primero la salida del comando.</translation>
     </message>
     <message>
-        <source>Override</source>
-        <translation>Omitir</translation>
-    </message>
-    <message>
-        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
-        <translation>¿Continuar aunque no esté verificado? El motivo seguirá visible hasta el final y constará en el informe.</translation>
-    </message>
-    <message>
-        <source>&amp;Override</source>
-        <translation>&amp;Omitir</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Motivo</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation>Aún hay un comando en ejecución. Espere a que termine o deténgalo antes de abortar.</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>Nada.</translation>
-    </message>
-    <message>
-        <source>Abort</source>
-        <translation>Abortar</translation>
-    </message>
-    <message>
-        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
-        <translation>¿Terminar este procedimiento? No se podrá reanudar. A continuación se mostrarán los comandos para deshacerlo.</translation>
-    </message>
-    <message>
-        <source>&amp;Abort</source>
-        <translation>A&amp;bortar</translation>
-    </message>
-    <message>
-        <source>To be undone, in this order</source>
-        <translation>Por deshacer, en este orden</translation>
-    </message>
-    <message>
-        <source>Reason (optional)</source>
-        <translation>Motivo (opcional)</translation>
-    </message>
-    <message>
-        <source>Cannot write the file</source>
-        <translation>No se puede escribir el archivo</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Wrote %1</source>
-        <translation>Se guardó %1</translation>
-    </message>
-    <message>
-        <source>Export the plan</source>
-        <translation>Exportar el plan</translation>
-    </message>
-    <message>
-        <source>Export the report</source>
-        <translation>Exportar el informe</translation>
     </message>
     <message>
         <source>Details</source>
@@ -23992,87 +23998,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>El informe en HTML, o en JSON si el nombre del archivo termina en .json</translation>
     </message>
     <message>
-        <source>Aborted at %1.</source>
-        <translation>Abortado (%1).</translation>
-    </message>
-    <message>
-        <source>Aborted at %1: %2</source>
-        <translation>Abortado (%1): %2</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Every condition held.</source>
-        <translation>Completado (%1). Se cumplieron todas las condiciones.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Complete at %1, with %n overridden condition(s).</source>
-        <translation>
-            <numerusform>Completado (%1), con %n condición omitida.</numerusform>
-            <numerusform>Completado (%1), con %n condiciones omitidas.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>upgrade, update, rolling restart, add node, remove node</source>
         <translation>actualización, actualizar, reinicio gradual, añadir nodo, quitar nodo</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on this computer</source>
-        <translation>No incluido: ejecútelo usted en este equipo</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on %1</source>
-        <translation>No incluido: ejecútelo usted en %1</translation>
-    </message>
-    <message>
-        <source>On %1 (ssh %2)</source>
-        <translation>En %1 (ssh %2)</translation>
-    </message>
-    <message>
-        <source>Open your terminal with these commands?</source>
-        <translation>¿Abrir su terminal con estos comandos?</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto, y cada uno puede tardar hasta %1. Si ssh o sudo piden una contraseña, se abrirá su terminal.</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>&amp;Ejecutar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Stop waiting</source>
-        <translation>Dejar de esperar</translation>
-    </message>
-    <message>
-        <source>Stop the command</source>
-        <translation>Detener el comando</translation>
-    </message>
-    <message>
-        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation>El comando puede seguir en ejecución y su resultado no se registrará. Revise el host antes de volver a ejecutarlo.</translation>
-    </message>
-    <message>
-        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation>Esto termina el comando, con sudo si hace falta, y omite los siguientes. Su trabajo puede quedar a medias.</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Detener</translation>
-    </message>
-    <message>
-        <source>Keep Waiting</source>
-        <translation>Seguir esperando</translation>
-    </message>
-    <message>
-        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
-        <translation>Esto termina el procedimiento y le guía de vuelta paso a paso. Nada se ejecuta sin su consentimiento.</translation>
-    </message>
-    <message>
-        <source>&amp;Roll Back</source>
-        <translation>&amp;Revertir</translation>
     </message>
     <message>
         <source>Conditions</source>
@@ -24081,18 +24008,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Be guided back to where this began</source>
         <translation>Volver con guía al estado inicial</translation>
-    </message>
-    <message>
-        <source>nodes serving: %1 of %2</source>
-        <translation>nodos en servicio: %1 de %2</translation>
-    </message>
-    <message>
-        <source>On this computer</source>
-        <translation>En este equipo</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
-        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto, y cada uno puede tardar hasta %1.</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -24111,40 +24026,12 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>&amp;Exportar plan…</translation>
     </message>
     <message>
-        <source>This is production.</source>
-        <translation>Este es el entorno de producción.</translation>
-    </message>
-    <message>
-        <source>Complete at %1. At least one comparison was inconclusive.</source>
-        <translation>Completado (%1). Al menos una comparación no fue concluyente.</translation>
-    </message>
-    <message>
         <source>Enter does not confirm this. Click the button or press Space.</source>
         <translation>Intro no confirma esto. Haga clic en el botón o pulse Espacio.</translation>
     </message>
     <message>
-        <source>Forget the trial</source>
-        <translation>Olvidar la prueba</translation>
-    </message>
-    <message>
-        <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation>Se elimina su resultado y el plan vuelve a las estimaciones.</translation>
-    </message>
-    <message>
-        <source>&amp;Forget</source>
-        <translation>&amp;Olvidar</translation>
-    </message>
-    <message>
-        <source>Open the result of a trial</source>
-        <translation>Abrir el resultado de una prueba</translation>
-    </message>
-    <message>
         <source>Another procedure is under way. Finish or abort it first.</source>
         <translation>Hay otro procedimiento en curso. Termínelo o abórtelo primero.</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it, then roll back.</source>
-        <translation>Aún hay un comando en ejecución. Espere a que termine o deténgalo, y luego revierta.</translation>
     </message>
     <message>
         <source>Question</source>
@@ -24194,42 +24081,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>Para ejecutar los pasos, Rollcall necesita accesos ssh. Añádalos en la página Accesos.</translation>
     </message>
-    <message>
-        <source>The run has stopped. %1</source>
-        <translation>La ejecución se ha detenido. %1</translation>
-    </message>
-    <message>
-        <source>The run waits for your answer.</source>
-        <translation>La ejecución espera su respuesta.</translation>
-    </message>
-    <message>
-        <source>Rollcall is trying the logins</source>
-        <translation>Rollcall está probando los accesos</translation>
-    </message>
-    <message>
-        <source>Rollcall is running the steps, and stops at anything unexpected</source>
-        <translation>Rollcall está ejecutando los pasos y se detiene ante cualquier imprevisto</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>tiempo restante: %1</translation>
-    </message>
-    <message>
-        <source>%1 (paused)</source>
-        <translation>%1 (en pausa)</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Some conditions could not be checked.</source>
-        <translation>Completado (%1). Algunas condiciones no se pudieron comprobar.</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Advertencias</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto. Si ssh o sudo piden una contraseña, se abrirá su terminal.</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::GuideRowView</name>
@@ -24272,21 +24123,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Quotation</source>
         <translation>Extracto</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideSession</name>
-    <message>
-        <source>The journal cannot be written, so the procedure does not go on: %1</source>
-        <translation>No se puede escribir el diario, así que el procedimiento no continúa: %1</translation>
-    </message>
-    <message>
-        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
-        <translation>Otros programas de este equipo desconocen el procedimiento y pueden notificarlo como un fallo: %1</translation>
-    </message>
-    <message>
-        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
-        <translation>No se pueden guardar las goroutines de un nodo, y se perderán al reiniciarlo: %1</translation>
     </message>
 </context>
 <context>
@@ -26385,6 +26221,145 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Copied the command.</source>
         <translation>Comando copiado.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProcedureDialogs</name>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation>No incluido: ejecútelo usted en este equipo</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>No incluido: ejecútelo usted en %1</translation>
+    </message>
+    <message>
+        <source>On this computer</source>
+        <translation>En este equipo</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>En %1 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>Por deshacer, en este orden</translation>
+    </message>
+    <message>
+        <source>This did not work</source>
+        <translation>No funcionó</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>Este es el entorno de producción.</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>&amp;Ejecutar</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>&amp;Iniciar</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Advertencias</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>Motivo (opcional)</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>Abortar</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>¿Terminar este procedimiento? No se podrá reanudar. A continuación se mostrarán los comandos para deshacerlo.</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>A&amp;bortar</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>Dejar de esperar</translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation>Detener el comando</translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation>El comando puede seguir en ejecución y su resultado no se registrará. Revise el host antes de volver a ejecutarlo.</translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation>Esto termina el comando, con sudo si hace falta, y omite los siguientes. Su trabajo puede quedar a medias.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Detener</translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation>Seguir esperando</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>Omitir</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>¿Continuar aunque no esté verificado? El motivo seguirá visible hasta el final y constará en el informe.</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>&amp;Omitir</translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation>¿Abrir su terminal con estos comandos?</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto. Si ssh o sudo piden una contraseña, se abrirá su terminal.</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest.</source>
+        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
+        <translation>Esto termina el procedimiento y le guía de vuelta paso a paso. Nada se ejecuta sin su consentimiento.</translation>
+    </message>
+    <message>
+        <source>&amp;Roll Back</source>
+        <translation>&amp;Revertir</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>No se puede escribir el archivo</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>Se guardó %1</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>Exportar el informe</translation>
     </message>
 </context>
 <context>

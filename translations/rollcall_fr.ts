@@ -3238,6 +3238,34 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Now on %1.</source>
         <translation>Désormais en version %1.</translation>
     </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>L’exécution s’est arrêtée. %1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>L’exécution attend votre réponse.</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcall teste les accès</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcall exécute les étapes et s’arrête au moindre imprévu</translation>
+    </message>
+    <message>
+        <source>nodes serving: %1 of %2</source>
+        <translation>nœuds en service : %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>encore %1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1 (en pause)</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3436,10 +3464,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Prouvé</translation>
     </message>
     <message>
-        <source>Overridden by %1 at %2: %3</source>
-        <translation>Forcé par %1 (%2)&#xa0;: %3</translation>
-    </message>
-    <message>
         <source>Expected: %1</source>
         <translation>Attendu&#xa0;: %1</translation>
     </message>
@@ -3458,30 +3482,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Any critical finding starts it again.</source>
         <translation>Tout constat critique relance le décompte.</translation>
-    </message>
-    <message>
-        <source>Overridden (%1)</source>
-        <translation>Conditions forcées (%1)</translation>
-    </message>
-    <message>
-        <source>By %1 at %2</source>
-        <translation>Par %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Confirmed by people, not proven (%1)</source>
-        <translation>Confirmé manuellement, non prouvé (%1)</translation>
-    </message>
-    <message>
-        <source>How long each node was away</source>
-        <translation>Indisponibilité de chaque nœud</translation>
-    </message>
-    <message>
-        <source>%1: out of the proxy for %2, stopped for %3</source>
-        <translation>%1&#xa0;: hors du proxy pendant %2, arrêté pendant %3</translation>
-    </message>
-    <message>
-        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
-        <translation>%1&#xa0;: toujours indisponible. Hors du proxy depuis %2, arrêté pendant %3</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -3528,14 +3528,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Ne la propose plus&#xa0;; le journal est conservé</translation>
     </message>
     <message>
-        <source>Still to be undone, in this order</source>
-        <translation>Reste à annuler, dans cet ordre</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>Rien.</translation>
-    </message>
-    <message>
         <source>Only the first %1 are listed.</source>
         <translation>La liste est limitée aux %1 premiers éléments.</translation>
     </message>
@@ -3550,10 +3542,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>This needs new output, or an override.</source>
         <translation>Il faut une nouvelle sortie, ou passer outre.</translation>
-    </message>
-    <message>
-        <source>What users experienced</source>
-        <translation>Ce que les utilisateurs ont vécu</translation>
     </message>
     <message>
         <source>What undoing does not bring back</source>
@@ -3622,10 +3610,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Une dégradation est possible. Il faut jusqu’à trois minutes pour le savoir.</translation>
     </message>
     <message>
-        <source>Inconclusive comparisons (%1)</source>
-        <translation>Comparaisons non concluantes (%1)</translation>
-    </message>
-    <message>
         <source>Not proven</source>
         <translation>Non prouvé</translation>
     </message>
@@ -3690,10 +3674,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Commandes</translation>
     </message>
     <message>
-        <source>Not checked, because Rollcall could not see it</source>
-        <translation>Non vérifié, car Rollcall ne pouvait pas le voir</translation>
-    </message>
-    <message>
         <source>Plan the Upgrade to PostgreSQL %1 First</source>
         <translation>Planifier d’abord le passage à PostgreSQL %1</translation>
     </message>
@@ -3704,10 +3684,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Check Now</source>
         <translation>Vérifier maintenant</translation>
-    </message>
-    <message>
-        <source>What was compared</source>
-        <translation>Éléments comparés</translation>
     </message>
 </context>
 <context>
@@ -7024,10 +7000,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Le cluster est resté un moment sans surveillance.</translation>
     </message>
     <message>
-        <source>Aborted at {time}: {reason}</source>
-        <translation>Procédure abandonnée ({time})&#xa0;: {reason}</translation>
-    </message>
-    <message>
         <source>Not complete yet.</source>
         <translation>Procédure inachevée.</translation>
     </message>
@@ -7054,14 +7026,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Ended</source>
         <translation>Fin</translation>
-    </message>
-    <message>
-        <source>How long each server was away</source>
-        <translation>Indisponibilité de chaque serveur</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>Serveur</translation>
     </message>
     <message>
         <source>Out of the proxy</source>
@@ -11169,18 +11133,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>What users experienced</source>
         <translation>Ce que les utilisateurs ont vécu</translation>
-    </message>
-    <message>
-        <source>Complete. Every condition held.</source>
-        <translation>Terminé. Toutes les conditions étaient remplies.</translation>
-    </message>
-    <message>
-        <source>Complete, with overridden conditions.</source>
-        <translation>Terminé, avec des conditions ignorées.</translation>
-    </message>
-    <message>
-        <source>Overridden conditions</source>
-        <translation>Conditions ignorées</translation>
     </message>
     <message>
         <source>Longest gap without a good answer: {value}.</source>
@@ -15880,10 +15832,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>Si des commandes de cette étape ont été exécutées, annulez-les maintenant. Sinon, le prochain rechargement du proxy risque de couper l’accès aux utilisateurs.</translation>
-    </message>
-    <message>
-        <source>Complete. At least one comparison was inconclusive.</source>
-        <translation>Terminé. Au moins une comparaison n’a pas été concluante.</translation>
     </message>
     <message>
         <source>Failed requests of users, in all: {value}.</source>
@@ -20725,10 +20673,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Jusqu’à la fin, Rollcall verrouille chaque hôte où il utilise sudo pour en exclure les autres exécutions.</translation>
     </message>
     <message>
-        <source>The copy on {host} has taken more than {time}.</source>
-        <translation>La copie sur {host} dure depuis plus de {time}.</translation>
-    </message>
-    <message>
         <source>Something started it again, or install.service in the cluster file names another service.</source>
         <translation>Quelque chose l’a redémarré, ou install.service désigne un autre service dans le fichier de cluster.</translation>
     </message>
@@ -21011,6 +20955,102 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Set the old values again on {nodes}.</source>
         <translation>Rétablir les anciennes valeurs sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>What was compared</source>
+        <translation>Éléments comparés</translation>
+    </message>
+    <message>
+        <source>Overridden ({count})</source>
+        <translation>Conditions forcées ({count})</translation>
+    </message>
+    <message>
+        <source>Overridden by {who} at {time}: {why}</source>
+        <translation>Forcé par {who} ({time})&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}.</source>
+        <translation>Procédure abandonnée ({time}).</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {why}</source>
+        <translation>Procédure abandonnée ({time})&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>Complete at {time}, with overridden conditions.</source>
+        <translation>Procédure terminée ({time}), avec des conditions ignorées.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Some conditions could not be checked.</source>
+        <translation>Procédure terminée ({time}). Certaines conditions n’ont pas pu être vérifiées.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. At least one comparison was inconclusive.</source>
+        <translation>Procédure terminée ({time}). Au moins une comparaison n’a pas été concluante.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Every condition held.</source>
+        <translation>Procédure terminée ({time}). Toutes les conditions ont été remplies.</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>Indisponibilité de chaque nœud</translation>
+    </message>
+    <message>
+        <source>{node}: out of the proxy for {out}, stopped for {down}</source>
+        <translation>{node}&#xa0;: hors du proxy pendant {out}, arrêté pendant {down}</translation>
+    </message>
+    <message>
+        <source>{node}: still away. Out of the proxy for {out} so far, stopped for {down}</source>
+        <translation>{node}&#xa0;: toujours indisponible. Hors du proxy depuis {out}, arrêté pendant {down}</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Non vérifié, car Rollcall ne pouvait pas le voir</translation>
+    </message>
+    <message>
+        <source>Inconclusive comparisons ({count})</source>
+        <translation>Comparaisons non concluantes ({count})</translation>
+    </message>
+    <message>
+        <source>By {who} at {time}</source>
+        <translation>Par {who} ({time})</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven ({count})</source>
+        <translation>Confirmé manuellement, non prouvé ({count})</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>Reste à annuler, dans cet ordre</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Rien.</translation>
+    </message>
+    <message>
+        <source>What undoing does not bring back</source>
+        <translation>Ce que le retour arrière ne restaure pas</translation>
+    </message>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: {why}</source>
+        <translation>Impossible d’écrire le journal, la procédure ne peut donc pas continuer&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: {why}</source>
+        <translation>Les autres programmes de cet ordinateur ne sont pas informés de la procédure et risquent d’y voir une panne&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: {why}</source>
+        <translation>Impossible d’enregistrer les goroutines d’un nœud, qui seront perdues au redémarrage&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>A command on {host} has been running for more than {time}.</source>
+        <translation>Une commande sur {host} s’exécute depuis plus de {time}.</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare this activity: {activity}.</source>
+        <translation>Trop peu de requêtes ont été vues pour comparer cette activité : {activity}.</translation>
     </message>
 </context>
 <context>
@@ -22986,6 +23026,29 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
 </context>
 <context>
+    <name>rollcall::DraftActions</name>
+    <message>
+        <source>Open the result of a trial</source>
+        <translation>Ouvrir le résultat d’un essai</translation>
+    </message>
+    <message>
+        <source>Forget the trial</source>
+        <translation>Oublier l’essai</translation>
+    </message>
+    <message>
+        <source>Its result is deleted, and the plan goes back to guesses.</source>
+        <translation>Son résultat est supprimé et le plan revient aux estimations.</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>&amp;Oublier</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>Exporter le plan</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::EmptyBoard</name>
     <message>
         <source>No cluster is open</source>
@@ -23670,6 +23733,17 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
 </context>
 <context>
+    <name>rollcall::GuideController</name>
+    <message>
+        <source>A command is still running. Wait for it, or stop it first.</source>
+        <translation>Une commande est encore en cours. Attendez qu’elle se termine, ou arrêtez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>A step has begun meanwhile, so the way back has changed.</source>
+        <translation>Une étape a commencé entre-temps ; le retour en arrière a donc changé.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuideDraft</name>
     <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
@@ -23860,16 +23934,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
 <context>
     <name>rollcall::GuidePage</name>
     <message>
-        <source>This did not work</source>
-        <translation>L’opération a échoué</translation>
-    </message>
-    <message>
         <source>Copied the command.</source>
         <translation>Commande copiée.</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>&amp;Démarrer</translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -23880,68 +23946,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Collez d’abord la sortie de la commande.</translation>
     </message>
     <message>
-        <source>Override</source>
-        <translation>Forcer</translation>
-    </message>
-    <message>
-        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
-        <translation>Continuer sans que ce soit prouvé&#xa0;? Le motif restera visible jusqu’à la fin, ainsi que dans le rapport.</translation>
-    </message>
-    <message>
-        <source>&amp;Override</source>
-        <translation>&amp;Forcer</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Motif</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation>Une commande est encore en cours. Attendez sa fin ou arrêtez-la avant d’abandonner.</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>Rien.</translation>
-    </message>
-    <message>
-        <source>Abort</source>
-        <translation>Abandonner</translation>
-    </message>
-    <message>
-        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
-        <translation>Mettre fin à cette procédure&#xa0;? Elle ne pourra pas être reprise. Les commandes de retour arrière s’afficheront ensuite.</translation>
-    </message>
-    <message>
-        <source>&amp;Abort</source>
-        <translation>A&amp;bandonner</translation>
-    </message>
-    <message>
-        <source>To be undone, in this order</source>
-        <translation>À annuler, dans cet ordre</translation>
-    </message>
-    <message>
-        <source>Reason (optional)</source>
-        <translation>Motif (facultatif)</translation>
-    </message>
-    <message>
-        <source>Cannot write the file</source>
-        <translation>Impossible d’écrire le fichier</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Wrote %1</source>
-        <translation>Enregistré&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Export the plan</source>
-        <translation>Exporter le plan</translation>
-    </message>
-    <message>
-        <source>Export the report</source>
-        <translation>Exporter le rapport</translation>
     </message>
     <message>
         <source>Details</source>
@@ -23992,87 +23998,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Le rapport en HTML, ou en JSON si le nom du fichier finit par .json</translation>
     </message>
     <message>
-        <source>Aborted at %1.</source>
-        <translation>Procédure abandonnée (%1).</translation>
-    </message>
-    <message>
-        <source>Aborted at %1: %2</source>
-        <translation>Procédure abandonnée (%1)&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Every condition held.</source>
-        <translation>Procédure terminée (%1). Toutes les conditions ont été remplies.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Complete at %1, with %n overridden condition(s).</source>
-        <translation>
-            <numerusform>Procédure terminée (%1), avec %n condition forcée.</numerusform>
-            <numerusform>Procédure terminée (%1), avec %n conditions forcées.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>upgrade, update, rolling restart, add node, remove node</source>
         <translation>mise à niveau, mise à jour, montée de version, redémarrage progressif, ajouter un nœud, retirer un nœud</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on this computer</source>
-        <translation>Non inclus&#xa0;: à exécuter vous-même sur cet ordinateur</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on %1</source>
-        <translation>Non inclus&#xa0;: à exécuter vous-même sur %1</translation>
-    </message>
-    <message>
-        <source>On %1 (ssh %2)</source>
-        <translation>Sur %1 (ssh %2)</translation>
-    </message>
-    <message>
-        <source>Open your terminal with these commands?</source>
-        <translation>Ouvrir votre terminal avec ces commandes&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>Exécuter ces commandes dans cet ordre&#xa0;? Le premier échec arrête la suite, et chacune peut durer jusqu’à %1. Si ssh ou sudo demande un mot de passe, votre terminal s’ouvre à la place.</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>&amp;Exécuter</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>Stop waiting</source>
-        <translation>Ne plus attendre</translation>
-    </message>
-    <message>
-        <source>Stop the command</source>
-        <translation>Arrêter la commande</translation>
-    </message>
-    <message>
-        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation>La commande est peut-être encore en cours et son résultat ne sera pas consigné. Vérifiez l’hôte avant de la relancer.</translation>
-    </message>
-    <message>
-        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation>Cela tue la commande, avec sudo si nécessaire, et ignore les suivantes. Son travail peut rester à moitié fait.</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Arrêter</translation>
-    </message>
-    <message>
-        <source>Keep Waiting</source>
-        <translation>Continuer d’attendre</translation>
-    </message>
-    <message>
-        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
-        <translation>Cela met fin à la procédure et vous ramène en arrière pas à pas. Rien ne s’exécute sans votre accord.</translation>
-    </message>
-    <message>
-        <source>&amp;Roll Back</source>
-        <translation>&amp;Revenir en arrière</translation>
     </message>
     <message>
         <source>Conditions</source>
@@ -24081,18 +24008,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Be guided back to where this began</source>
         <translation>Être guidé jusqu’à l’état initial</translation>
-    </message>
-    <message>
-        <source>nodes serving: %1 of %2</source>
-        <translation>nœuds en service : %1 sur %2</translation>
-    </message>
-    <message>
-        <source>On this computer</source>
-        <translation>Sur cet ordinateur</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
-        <translation>Exécuter ces commandes dans cet ordre&#xa0;? Le premier échec arrête les suivantes, et chacune peut durer jusqu’à %1.</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -24111,40 +24026,12 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>E&amp;xporter le plan…</translation>
     </message>
     <message>
-        <source>This is production.</source>
-        <translation>Il s’agit de la production.</translation>
-    </message>
-    <message>
-        <source>Complete at %1. At least one comparison was inconclusive.</source>
-        <translation>Procédure terminée (%1). Au moins une comparaison n’a pas été concluante.</translation>
-    </message>
-    <message>
         <source>Enter does not confirm this. Click the button or press Space.</source>
         <translation>La touche Entrée ne confirme pas. Cliquez sur le bouton ou appuyez sur Espace.</translation>
     </message>
     <message>
-        <source>Forget the trial</source>
-        <translation>Oublier l’essai</translation>
-    </message>
-    <message>
-        <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation>Son résultat est supprimé et le plan revient aux estimations.</translation>
-    </message>
-    <message>
-        <source>&amp;Forget</source>
-        <translation>&amp;Oublier</translation>
-    </message>
-    <message>
-        <source>Open the result of a trial</source>
-        <translation>Ouvrir le résultat d’un essai</translation>
-    </message>
-    <message>
         <source>Another procedure is under way. Finish or abort it first.</source>
         <translation>Une autre procédure est en cours. Terminez-la ou abandonnez-la d’abord.</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it, then roll back.</source>
-        <translation>Une commande est encore en cours. Attendez qu’elle se termine ou arrêtez-la, puis revenez en arrière.</translation>
     </message>
     <message>
         <source>Question</source>
@@ -24194,42 +24081,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>Pour exécuter les étapes, Rollcall a besoin d’accès ssh. Ajoutez-les sur la page Accès.</translation>
     </message>
-    <message>
-        <source>The run has stopped. %1</source>
-        <translation>L’exécution s’est arrêtée. %1</translation>
-    </message>
-    <message>
-        <source>The run waits for your answer.</source>
-        <translation>L’exécution attend votre réponse.</translation>
-    </message>
-    <message>
-        <source>Rollcall is trying the logins</source>
-        <translation>Rollcall teste les accès</translation>
-    </message>
-    <message>
-        <source>Rollcall is running the steps, and stops at anything unexpected</source>
-        <translation>Rollcall exécute les étapes et s’arrête au moindre imprévu</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>encore %1</translation>
-    </message>
-    <message>
-        <source>%1 (paused)</source>
-        <translation>%1 (en pause)</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Some conditions could not be checked.</source>
-        <translation>Procédure terminée (%1). Certaines conditions n’ont pas pu être vérifiées.</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Avertissements</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>Exécuter ces commandes dans cet ordre ? Le premier échec arrête la suite. Si ssh ou sudo demande un mot de passe, votre terminal s’ouvre à la place.</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::GuideRowView</name>
@@ -24272,21 +24123,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Quotation</source>
         <translation>Extrait</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideSession</name>
-    <message>
-        <source>The journal cannot be written, so the procedure does not go on: %1</source>
-        <translation>Impossible d’écrire le journal, la procédure ne peut donc pas continuer&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
-        <translation>Les autres programmes de cet ordinateur ne sont pas informés de la procédure et risquent d’y voir une panne&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
-        <translation>Impossible d’enregistrer les goroutines d’un nœud, qui seront perdues au redémarrage&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -26385,6 +26221,145 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Copied the command.</source>
         <translation>Commande copiée.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProcedureDialogs</name>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation>Non inclus&#xa0;: à exécuter vous-même sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>Non inclus&#xa0;: à exécuter vous-même sur %1</translation>
+    </message>
+    <message>
+        <source>On this computer</source>
+        <translation>Sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>Sur %1 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>À annuler, dans cet ordre</translation>
+    </message>
+    <message>
+        <source>This did not work</source>
+        <translation>L’opération a échoué</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>Il s’agit de la production.</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>&amp;Exécuter</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>&amp;Démarrer</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Avertissements</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>Motif (facultatif)</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>Abandonner</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>Mettre fin à cette procédure&#xa0;? Elle ne pourra pas être reprise. Les commandes de retour arrière s’afficheront ensuite.</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>A&amp;bandonner</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>Ne plus attendre</translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation>Arrêter la commande</translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation>La commande est peut-être encore en cours et son résultat ne sera pas consigné. Vérifiez l’hôte avant de la relancer.</translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation>Cela tue la commande, avec sudo si nécessaire, et ignore les suivantes. Son travail peut rester à moitié fait.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Arrêter</translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation>Continuer d’attendre</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>Forcer</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>Continuer sans que ce soit prouvé&#xa0;? Le motif restera visible jusqu’à la fin, ainsi que dans le rapport.</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>&amp;Forcer</translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation>Ouvrir votre terminal avec ces commandes&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>Exécuter ces commandes dans cet ordre ? Le premier échec arrête la suite. Si ssh ou sudo demande un mot de passe, votre terminal s’ouvre à la place.</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest.</source>
+        <translation>Exécuter ces commandes dans cet ordre ? Le premier échec arrête la suite.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
+        <translation>Cela met fin à la procédure et vous ramène en arrière pas à pas. Rien ne s’exécute sans votre accord.</translation>
+    </message>
+    <message>
+        <source>&amp;Roll Back</source>
+        <translation>&amp;Revenir en arrière</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>Impossible d’écrire le fichier</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>Enregistré&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>Exporter le rapport</translation>
     </message>
 </context>
 <context>

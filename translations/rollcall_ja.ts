@@ -3234,6 +3234,34 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Now on %1.</source>
         <translation>%1で稼働中です。</translation>
     </message>
+    <message>
+        <source>The run has stopped. %1</source>
+        <translation>自動実行が停止しました。%1</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>自動実行は回答を待っています。</translation>
+    </message>
+    <message>
+        <source>Rollcall is trying the logins</source>
+        <translation>Rollcallがログインを確認しています</translation>
+    </message>
+    <message>
+        <source>Rollcall is running the steps, and stops at anything unexpected</source>
+        <translation>Rollcallがステップを実行中です。想定外のことがあれば停止します</translation>
+    </message>
+    <message>
+        <source>nodes serving: %1 of %2</source>
+        <translation>稼働ノード: %1/%2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>残り%1</translation>
+    </message>
+    <message>
+        <source>%1 (paused)</source>
+        <translation>%1（一時停止中）</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3431,10 +3459,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>検証済み</translation>
     </message>
     <message>
-        <source>Overridden by %1 at %2: %3</source>
-        <translation>%1が%2にスキップ: %3</translation>
-    </message>
-    <message>
         <source>Expected: %1</source>
         <translation>期待する結果: %1</translation>
     </message>
@@ -3453,30 +3477,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Any critical finding starts it again.</source>
         <translation>重大な問題が検出されると、最初からやり直します。</translation>
-    </message>
-    <message>
-        <source>Overridden (%1)</source>
-        <translation>スキップ済み（%1）</translation>
-    </message>
-    <message>
-        <source>By %1 at %2</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Confirmed by people, not proven (%1)</source>
-        <translation>手動確認済み・未検証（%1）</translation>
-    </message>
-    <message>
-        <source>How long each node was away</source>
-        <translation>各ノードの切り離し時間</translation>
-    </message>
-    <message>
-        <source>%1: out of the proxy for %2, stopped for %3</source>
-        <translation>%1: プロキシからの切り離し%2、停止%3</translation>
-    </message>
-    <message>
-        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
-        <translation>%1: 未復帰。現時点でプロキシからの切り離し%2、停止%3</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -3523,14 +3523,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>今後は候補に表示しません。作業ログは残ります</translation>
     </message>
     <message>
-        <source>Still to be undone, in this order</source>
-        <translation>残りの切り戻し作業（実施順）</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>ありません。</translation>
-    </message>
-    <message>
         <source>Only the first %1 are listed.</source>
         <translation>最初の %1 件のみ表示しています。</translation>
     </message>
@@ -3545,10 +3537,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>This needs new output, or an override.</source>
         <translation>新しい出力を示すか、無視して続行する必要があります。</translation>
-    </message>
-    <message>
-        <source>What users experienced</source>
-        <translation>ユーザーへの影響</translation>
     </message>
     <message>
         <source>What undoing does not bring back</source>
@@ -3615,10 +3603,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>悪化の可能性があります。判定には最大3分かかります。</translation>
     </message>
     <message>
-        <source>Inconclusive comparisons (%1)</source>
-        <translation>結論が出なかった比較（%1）</translation>
-    </message>
-    <message>
         <source>Not proven</source>
         <translation>未実証</translation>
     </message>
@@ -3683,10 +3667,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>コマンド</translation>
     </message>
     <message>
-        <source>Not checked, because Rollcall could not see it</source>
-        <translation>Rollcallから見えなかったため未確認</translation>
-    </message>
-    <message>
         <source>Plan the Upgrade to PostgreSQL %1 First</source>
         <translation>先に PostgreSQL %1 へのアップグレードを計画</translation>
     </message>
@@ -3697,10 +3677,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Check Now</source>
         <translation>今すぐチェック</translation>
-    </message>
-    <message>
-        <source>What was compared</source>
-        <translation>比較した内容</translation>
     </message>
 </context>
 <context>
@@ -6956,10 +6932,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>クラスターを監視していない期間がありました。</translation>
     </message>
     <message>
-        <source>Aborted at {time}: {reason}</source>
-        <translation>{time}に中止: {reason}</translation>
-    </message>
-    <message>
         <source>Not complete yet.</source>
         <translation>まだ完了していません。</translation>
     </message>
@@ -6986,14 +6958,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Ended</source>
         <translation>終了</translation>
-    </message>
-    <message>
-        <source>How long each server was away</source>
-        <translation>各サーバーの切り離し時間</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>サーバー</translation>
     </message>
     <message>
         <source>Out of the proxy</source>
@@ -10982,18 +10946,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>What users experienced</source>
         <translation>ユーザーへの影響</translation>
-    </message>
-    <message>
-        <source>Complete. Every condition held.</source>
-        <translation>完了しました。すべての条件を満たしました。</translation>
-    </message>
-    <message>
-        <source>Complete, with overridden conditions.</source>
-        <translation>完了しました。無視した条件があります。</translation>
-    </message>
-    <message>
-        <source>Overridden conditions</source>
-        <translation>無視した条件</translation>
     </message>
     <message>
         <source>Longest gap without a good answer: {value}.</source>
@@ -15680,10 +15632,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>このステップのコマンドを1つでも実行した場合は、すぐに元に戻してください。そのままでは、次にプロキシを再読み込みしたときにユーザーが接続できなくなるおそれがあります。</translation>
-    </message>
-    <message>
-        <source>Complete. At least one comparison was inconclusive.</source>
-        <translation>完了しました。結論が出なかった比較があります。</translation>
     </message>
     <message>
         <source>Failed requests of users, in all: {value}.</source>
@@ -20490,10 +20438,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>終了するまで、sudo を使う各ホストをロックし、ほかの実行を防ぎます。</translation>
     </message>
     <message>
-        <source>The copy on {host} has taken more than {time}.</source>
-        <translation>{host}でのコピーに{time}以上かかっています。</translation>
-    </message>
-    <message>
         <source>Something started it again, or install.service in the cluster file names another service.</source>
         <translation>何かがサービスを再び起動したか、クラスターファイルの install.service が別のサービスを指しています。</translation>
     </message>
@@ -20776,6 +20720,102 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Set the old values again on {nodes}.</source>
         <translation>{nodes}で以前の値に戻します。</translation>
+    </message>
+    <message>
+        <source>What was compared</source>
+        <translation>比較した内容</translation>
+    </message>
+    <message>
+        <source>Overridden ({count})</source>
+        <translation>スキップ済み（{count}）</translation>
+    </message>
+    <message>
+        <source>Overridden by {who} at {time}: {why}</source>
+        <translation>{who}が{time}にスキップ: {why}</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}.</source>
+        <translation>{time}に中止しました。</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {why}</source>
+        <translation>{time}に中止: {why}</translation>
+    </message>
+    <message>
+        <source>Complete at {time}, with overridden conditions.</source>
+        <translation>{time}に完了しました。無視した条件があります。</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Some conditions could not be checked.</source>
+        <translation>{time}に完了しました。確認できなかった条件があります。</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. At least one comparison was inconclusive.</source>
+        <translation>{time}に完了しました。結論が出なかった比較があります。</translation>
+    </message>
+    <message>
+        <source>Complete at {time}. Every condition held.</source>
+        <translation>{time}に完了しました。すべての条件が成立しました。</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>各ノードの切り離し時間</translation>
+    </message>
+    <message>
+        <source>{node}: out of the proxy for {out}, stopped for {down}</source>
+        <translation>{node}: プロキシからの切り離し{out}、停止{down}</translation>
+    </message>
+    <message>
+        <source>{node}: still away. Out of the proxy for {out} so far, stopped for {down}</source>
+        <translation>{node}: 未復帰。現時点でプロキシからの切り離し{out}、停止{down}</translation>
+    </message>
+    <message>
+        <source>Not checked, because Rollcall could not see it</source>
+        <translation>Rollcallから見えなかったため未確認</translation>
+    </message>
+    <message>
+        <source>Inconclusive comparisons ({count})</source>
+        <translation>結論が出なかった比較（{count}）</translation>
+    </message>
+    <message>
+        <source>By {who} at {time}</source>
+        <translation>{who}（{time}）</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven ({count})</source>
+        <translation>手動確認済み・未検証（{count}）</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>残りの切り戻し作業（実施順）</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>ありません。</translation>
+    </message>
+    <message>
+        <source>What undoing does not bring back</source>
+        <translation>切り戻しても元に戻らないもの</translation>
+    </message>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: {why}</source>
+        <translation>作業ログに書き込めないため、手順を続行できません: {why}</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: {why}</source>
+        <translation>この端末の他のプログラムは手順の実施を把握できず、障害として報告する可能性があります: {why}</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: {why}</source>
+        <translation>ノードの goroutine を保存できません。再起動すると失われます: {why}</translation>
+    </message>
+    <message>
+        <source>A command on {host} has been running for more than {time}.</source>
+        <translation>{host}でコマンドが{time}以上実行されています。</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare this activity: {activity}.</source>
+        <translation>リクエストが少なく、次の操作を比較できません: {activity}。</translation>
     </message>
 </context>
 <context>
@@ -22743,6 +22783,29 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
 </context>
 <context>
+    <name>rollcall::DraftActions</name>
+    <message>
+        <source>Open the result of a trial</source>
+        <translation>試行結果を開く</translation>
+    </message>
+    <message>
+        <source>Forget the trial</source>
+        <translation>試行結果の破棄</translation>
+    </message>
+    <message>
+        <source>Its result is deleted, and the plan goes back to guesses.</source>
+        <translation>結果は削除され、計画は推測に戻ります。</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>破棄(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>計画のエクスポート</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::EmptyBoard</name>
     <message>
         <source>No cluster is open</source>
@@ -23425,6 +23488,17 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
 </context>
 <context>
+    <name>rollcall::GuideController</name>
+    <message>
+        <source>A command is still running. Wait for it, or stop it first.</source>
+        <translation>コマンドがまだ実行中です。終了を待つか、先に停止してください。</translation>
+    </message>
+    <message>
+        <source>A step has begun meanwhile, so the way back has changed.</source>
+        <translation>その間に次のステップが始まったため、ロールバックの内容が変わりました。</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuideDraft</name>
     <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
@@ -23614,16 +23688,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
 <context>
     <name>rollcall::GuidePage</name>
     <message>
-        <source>This did not work</source>
-        <translation>失敗しました</translation>
-    </message>
-    <message>
         <source>Copied the command.</source>
         <translation>コマンドをコピーしました。</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>開始(&amp;S)</translation>
     </message>
     <message>
         <source>Done on the built-in cluster.</source>
@@ -23634,68 +23700,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>先にコマンドの出力を貼り付けてください。</translation>
     </message>
     <message>
-        <source>Override</source>
-        <translation>条件のスキップ</translation>
-    </message>
-    <message>
-        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
-        <translation>未検証のまま続行しますか？理由は最後まで表示され、レポートにも残ります。</translation>
-    </message>
-    <message>
-        <source>&amp;Override</source>
-        <translation>スキップ(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation>コマンドがまだ実行中です。中止する前に、終了を待つか停止してください。</translation>
-    </message>
-    <message>
-        <source>Nothing.</source>
-        <translation>ありません。</translation>
-    </message>
-    <message>
-        <source>Abort</source>
-        <translation>手順の中止</translation>
-    </message>
-    <message>
-        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
-        <translation>この手順を中止しますか？再開はできません。続いて切り戻し用のコマンドを表示します。</translation>
-    </message>
-    <message>
-        <source>&amp;Abort</source>
-        <translation>手順を中止(&amp;A)</translation>
-    </message>
-    <message>
-        <source>To be undone, in this order</source>
-        <translation>切り戻し作業（実施順）</translation>
-    </message>
-    <message>
-        <source>Reason (optional)</source>
-        <translation>理由（任意）</translation>
-    </message>
-    <message>
-        <source>Cannot write the file</source>
-        <translation>ファイルに書き込めません</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Wrote %1</source>
-        <translation>%1を保存しました</translation>
-    </message>
-    <message>
-        <source>Export the plan</source>
-        <translation>計画のエクスポート</translation>
-    </message>
-    <message>
-        <source>Export the report</source>
-        <translation>レポートのエクスポート</translation>
     </message>
     <message>
         <source>Details</source>
@@ -23746,86 +23752,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>レポートをHTML（ファイル名の末尾が.jsonならJSON）で出力します</translation>
     </message>
     <message>
-        <source>Aborted at %1.</source>
-        <translation>%1に中止しました。</translation>
-    </message>
-    <message>
-        <source>Aborted at %1: %2</source>
-        <translation>%1に中止: %2</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Every condition held.</source>
-        <translation>%1に完了しました。すべての条件が成立しました。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Complete at %1, with %n overridden condition(s).</source>
-        <translation>
-            <numerusform>%1に完了しました。スキップした条件が%n件あります。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>upgrade, update, rolling restart, add node, remove node</source>
         <translation>アップグレード, アップデート, 更新, ローリング再起動, ノードの追加, ノードの削除, guide, upgrade</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on this computer</source>
-        <translation>対象外: このコンピューターで手動で実行してください</translation>
-    </message>
-    <message>
-        <source>Not included: run this yourself on %1</source>
-        <translation>対象外: %1 で手動で実行してください</translation>
-    </message>
-    <message>
-        <source>On %1 (ssh %2)</source>
-        <translation>%1 で実行 (ssh %2)</translation>
-    </message>
-    <message>
-        <source>Open your terminal with these commands?</source>
-        <translation>これらのコマンドを端末で開きますか?</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>これらのコマンドをこの順に実行しますか? 失敗した時点で残りは実行されません。各コマンドの制限時間は %1 です。ssh や sudo にパスワードが必要な場合は、代わりに端末が開きます。</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>実行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Stop waiting</source>
-        <translation>待機をやめる</translation>
-    </message>
-    <message>
-        <source>Stop the command</source>
-        <translation>コマンドを停止</translation>
-    </message>
-    <message>
-        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation>コマンドはまだ実行中の可能性があり、結果は記録されません。再実行する前にホストを確認してください。</translation>
-    </message>
-    <message>
-        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation>コマンドを強制終了し (必要なら sudo を使用)、後続のコマンドは実行しません。作業が途中のままになる可能性があります。</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Keep Waiting</source>
-        <translation>待機を続ける</translation>
-    </message>
-    <message>
-        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
-        <translation>手順を終了し、順を追って元に戻します。同意なしには何も実行されません。</translation>
-    </message>
-    <message>
-        <source>&amp;Roll Back</source>
-        <translation>ロールバック(&amp;R)</translation>
     </message>
     <message>
         <source>Conditions</source>
@@ -23834,18 +23762,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Be guided back to where this began</source>
         <translation>開始時の状態まで案内します</translation>
-    </message>
-    <message>
-        <source>nodes serving: %1 of %2</source>
-        <translation>稼働ノード: %1/%2</translation>
-    </message>
-    <message>
-        <source>On this computer</source>
-        <translation>このコンピューター上</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1.</source>
-        <translation>これらのコマンドをこの順に実行しますか？失敗した時点で残りは中止されます。各コマンドの制限時間は%1です。</translation>
     </message>
     <message>
         <source>Roll Back…</source>
@@ -23864,40 +23780,12 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>計画をエクスポート(&amp;E)…</translation>
     </message>
     <message>
-        <source>This is production.</source>
-        <translation>これは本番環境です。</translation>
-    </message>
-    <message>
-        <source>Complete at %1. At least one comparison was inconclusive.</source>
-        <translation>%1に完了しました。結論が出なかった比較があります。</translation>
-    </message>
-    <message>
         <source>Enter does not confirm this. Click the button or press Space.</source>
         <translation>Enterキーでは確定できません。ボタンをクリックするか、スペースキーを押してください。</translation>
     </message>
     <message>
-        <source>Forget the trial</source>
-        <translation>試行結果の破棄</translation>
-    </message>
-    <message>
-        <source>Its result is deleted, and the plan goes back to guesses.</source>
-        <translation>結果は削除され、計画は推測に戻ります。</translation>
-    </message>
-    <message>
-        <source>&amp;Forget</source>
-        <translation>破棄(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Open the result of a trial</source>
-        <translation>試行結果を開く</translation>
-    </message>
-    <message>
         <source>Another procedure is under way. Finish or abort it first.</source>
         <translation>別の手順が進行中です。先に完了するか中止してください。</translation>
-    </message>
-    <message>
-        <source>A command is still running. Wait for it or stop it, then roll back.</source>
-        <translation>コマンドがまだ実行中です。終了を待つか停止してから、ロールバックしてください。</translation>
     </message>
     <message>
         <source>Question</source>
@@ -23947,42 +23835,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>ステップを実行するには ssh ログインが必要です。セットアップで追加してください。</translation>
     </message>
-    <message>
-        <source>The run has stopped. %1</source>
-        <translation>自動実行が停止しました。%1</translation>
-    </message>
-    <message>
-        <source>The run waits for your answer.</source>
-        <translation>自動実行は回答を待っています。</translation>
-    </message>
-    <message>
-        <source>Rollcall is trying the logins</source>
-        <translation>Rollcallがログインを確認しています</translation>
-    </message>
-    <message>
-        <source>Rollcall is running the steps, and stops at anything unexpected</source>
-        <translation>Rollcallがステップを実行中です。想定外のことがあれば停止します</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>残り%1</translation>
-    </message>
-    <message>
-        <source>%1 (paused)</source>
-        <translation>%1（一時停止中）</translation>
-    </message>
-    <message>
-        <source>Complete at %1. Some conditions could not be checked.</source>
-        <translation>%1に完了しました。確認できなかった条件があります。</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation>これらのコマンドをこの順に実行しますか? 失敗した時点で残りは実行されません。ssh や sudo にパスワードが必要な場合は、代わりに端末が開きます。</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::GuideRowView</name>
@@ -24025,21 +23877,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Quotation</source>
         <translation>引用</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::GuideSession</name>
-    <message>
-        <source>The journal cannot be written, so the procedure does not go on: %1</source>
-        <translation>作業ログに書き込めないため、手順を続行できません: %1</translation>
-    </message>
-    <message>
-        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
-        <translation>この端末の他のプログラムは手順の実施を把握できず、障害として報告する可能性があります: %1</translation>
-    </message>
-    <message>
-        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
-        <translation>ノードの goroutine を保存できません。再起動すると失われます: %1</translation>
     </message>
 </context>
 <context>
@@ -26134,6 +25971,145 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Copied the command.</source>
         <translation>コマンドをコピーしました。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProcedureDialogs</name>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation>対象外: このコンピューターで手動で実行してください</translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation>対象外: %1 で手動で実行してください</translation>
+    </message>
+    <message>
+        <source>On this computer</source>
+        <translation>このコンピューター上</translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation>%1 で実行 (ssh %2)</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>切り戻し作業（実施順）</translation>
+    </message>
+    <message>
+        <source>This did not work</source>
+        <translation>失敗しました</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>これは本番環境です。</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>実行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>開始(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>理由（任意）</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>手順の中止</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>この手順を中止しますか？再開はできません。続いて切り戻し用のコマンドを表示します。</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>手順を中止(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>待機をやめる</translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation>コマンドを停止</translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation>コマンドはまだ実行中の可能性があり、結果は記録されません。再実行する前にホストを確認してください。</translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation>コマンドを強制終了し (必要なら sudo を使用)、後続のコマンドは実行しません。作業が途中のままになる可能性があります。</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation>待機を続ける</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>条件のスキップ</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>未検証のまま続行しますか？理由は最後まで表示され、レポートにも残ります。</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>スキップ(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation>これらのコマンドを端末で開きますか?</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation>これらのコマンドをこの順に実行しますか? 失敗した時点で残りは実行されません。ssh や sudo にパスワードが必要な場合は、代わりに端末が開きます。</translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest.</source>
+        <translation>これらのコマンドをこの順に実行しますか? 失敗した時点で残りは実行されません。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>This ends the procedure, and guides you back step by step. Nothing runs without your consent.</source>
+        <translation>手順を終了し、順を追って元に戻します。同意なしには何も実行されません。</translation>
+    </message>
+    <message>
+        <source>&amp;Roll Back</source>
+        <translation>ロールバック(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>ファイルに書き込めません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>%1を保存しました</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>レポートのエクスポート</translation>
     </message>
 </context>
 <context>
