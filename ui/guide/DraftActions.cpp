@@ -23,6 +23,30 @@ DraftActions::DraftActions(const PageContext &context, GuideSessions &guide, Gui
       m_page(page)
 {}
 
+void DraftActions::follow(const QString &link, const QString &row)
+{
+    if (link == "stage"_L1 || link == "finish"_L1) {
+        m_draft.setVersion(row);
+    } else if (link == "major"_L1) {
+        m_draft.allowUnknownMajor();
+    } else if (link == "result"_L1) {
+        openTrial();
+    } else if (link == "forget"_L1) {
+        forgetTrial();
+    } else if (link == "continue"_L1) {
+        m_dialogs.report(m_guide.resume(m_page.cluster(), row));
+    } else if (link == "aside"_L1) {
+        m_dialogs.report(m_guide.setAside(row));
+    } else if (link == "kept"_L1) {
+        askForKept();
+    } else if (link == "hosts"_L1) {
+        readHosts(true);
+    } else if (link == "check"_L1) {
+        Q_EMIT m_page.probeWanted();
+        readHosts(false);
+    }
+}
+
 void DraftActions::readHosts(bool mayAsk)
 {
     const ClusterKey cluster = m_page.cluster();

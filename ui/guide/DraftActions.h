@@ -16,15 +16,17 @@ public:
     DraftActions(const PageContext &context, GuideSessions &guide, GuideDraft &draft, ProcedureDialogs &dialogs,
                  Page &page);
 
+    /// A link or button of the plan; see GuideSections.h.
+    void follow(const QString &link, const QString &row);
     void readHosts(bool mayAsk);
-    /// Shows the script that lists what is kept, and runs it once that is agreed.
-    void askForKept();
     void tryOnCopy();
-    void openTrial();
-    void forgetTrial();
     void exportPlan();
 
 private:
+    /// Shows the script that lists what is kept, and runs it once that is agreed.
+    void askForKept();
+    void openTrial();
+    void forgetTrial();
     /// By the time a trial ends, another cluster may be shown, or this one closed.
     std::function<void(const std::optional<TrialResult> &)> trialKeeper();
 

@@ -36,15 +36,9 @@ namespace {
 
 GuideMark markOf(Plan::Decision decision)
 {
-    switch (decision) {
-    case Plan::Decision::Go:
-        return GuideMark::Good;
-    case Plan::Decision::Warn:
-        return GuideMark::Warning;
-    case Plan::Decision::Refuse:
-        return GuideMark::Bad;
-    }
-    return GuideMark::Unknown;
+    return decision == Plan::Decision::Go     ? GuideMark::Good
+           : decision == Plan::Decision::Warn ? GuideMark::Warning
+                                              : GuideMark::Bad;
 }
 
 } // namespace
@@ -540,28 +534,12 @@ void GuidePage::follow(const QString &link, const QString &row)
         Q_EMIT openWanted();
     else if (!m_cluster.isOpen())
         return;
-    else if (link == "stage"_L1 || link == "finish"_L1)
-        m_draft.setVersion(row);
-    else if (link == "result"_L1)
-        m_planning.openTrial();
-    else if (link == "forget"_L1)
-        m_planning.forgetTrial();
-    else if (link == "continue"_L1)
-        m_dialogs.report(m_guide.resume(m_cluster, row));
-    else if (link == "aside"_L1)
-        m_dialogs.report(m_guide.setAside(row));
-    else if (link == "major"_L1)
-        m_draft.allowUnknownMajor();
     else if (link == "upgrade-database"_L1 || link == "restore"_L1 || link == "backup"_L1)
         reveal({.search = link == "backup"_L1 ? link : QString(link + u' ' + row)});
-    else if (link == "kept"_L1)
-        m_planning.askForKept();
     else if (link == "output"_L1)
         Q_EMIT announced(m_draft.addOutput(row, m_sheet->fieldText(row)));
-    if (link == "check"_L1)
-        Q_EMIT probeWanted();
-    if (link == "hosts"_L1 || link == "check"_L1)
-        m_planning.readHosts(link == "hosts"_L1);
+    else
+        m_planning.follow(link, row);
 }
 
 void GuidePage::act(const GuideAction &action)
