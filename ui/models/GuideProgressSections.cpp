@@ -195,7 +195,7 @@ GuideSummary summary(const GuideController &session, const ClusterState &cluster
         parts << GuideProgress::tr("nodes serving: %1 of %2").arg(serving.names.size()).arg(serving.of);
     if (const std::optional<TimeRange> left = rollout.timeLeft(); left && left->least >= std::chrono::seconds(30))
         parts << GuideProgress::tr("%1 left").arg(guide_words::range(*left));
-    if (session.goAhead() && areUsersCutOff(rollout))
+    if (session.goAhead() && rollout.cluster() && areUsersCutOff(rollout))
         parts << guide_words::text(usersNow(rollout));
     if (rollout.impact().requests > 0)
         parts << guide_words::text(rollout.impact().requestsText());

@@ -176,8 +176,10 @@ Result<void> GuideController::rollBack(const ProcedureAction &action)
     RolloutState former = state();
     if (Result<void> opened = openWayBack(); !opened)
         return opened;
-    if (action.scope)
+    if (action.scope) {
+        const QSignalBlocker untilObserved(this);
         m_session->run(*action.scope);
+    }
     Q_EMIT turned(former);
     observe();
     Q_EMIT changed();
