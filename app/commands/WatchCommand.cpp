@@ -87,7 +87,7 @@ Result<void> WatchCommand::start()
 {
     shareOneHeap();
     // A full disk must not stop the alerts, but a wrong name is refused before anything is written.
-    const Result<void> pageable = m_wish.page ? checkOutputFile(*m_wish.page, OutputKind::StatusPage) : Result<void>();
+    Result<void> pageable = m_wish.page ? checkOutputFile(*m_wish.page, OutputKind::StatusPage) : Result<void>();
     if (!pageable && pageable.error().code == "file.foreign"_L1)
         return pageable;
     const bool keeps = m_wish.keeps.value_or(!m_invocation.isDemo && QFileInfo(m_invocation.file).isFile());

@@ -105,7 +105,11 @@ TEST(OneIncident, AnUnstableNodeIsGroupedAlikeInAlertsAndHistory)
 
 TEST(OneIncident, NodesThatKeepStoppingAreAllNamedAndThenOnlyRestarted)
 {
-    UsedSite site(UsedSite::Quiet, 1, [](QJsonObject &file) { file[u"interval"] = u"3s"_s; });
+    UsedSite site(UsedSite::Quiet, 1, [](QJsonObject &file) {
+        file[u"interval"] = u"2s"_s;
+        file[u"retryAfter"] = u"500ms"_s;
+        file.remove(u"publicUrl");
+    });
     for (int i = 0; i < 5; ++i) {
         site.suffer(u"node-crash:all"_s, 8s);
         site.run(12s);

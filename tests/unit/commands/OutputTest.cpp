@@ -95,7 +95,7 @@ TEST_F(OutputTest, AnInterruptEndsTheWaitForAQueue)
 {
     Output output(pipe[1], &interrupt);
     output.startQueue();
-    EXPECT_TRUE(output.write(QByteArray(1024 * 1024, 'x')));
+    EXPECT_TRUE(output.write(QByteArray(1 << 20, 'x')));
     kill(getpid(), SIGTERM);
     output.flush();
     EXPECT_EQ(output.failure(), EPIPE);
@@ -144,7 +144,7 @@ TEST_F(OutputTest, AnInterruptEndsTheWaitForAReaderThatDoesNotRead)
     Output output(pipe[1], &interrupt);
     rollcall::test::WaitingTime waiting;
     std::thread later([] { kill(getpid(), SIGTERM); });
-    EXPECT_FALSE(output.write(QByteArray(1024 * 1024, 'x')));
+    EXPECT_FALSE(output.write(QByteArray(1 << 20, 'x')));
     later.join();
     EXPECT_LT(waiting.waited(), std::chrono::seconds(2));
     EXPECT_TRUE(interrupt.isRaised());
