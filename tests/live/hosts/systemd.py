@@ -88,7 +88,9 @@ class Scenes:
         wait_for(lambda: self.host.run(f'systemctl show {unit} -p SubState --value || true') == state, state)
 
     def problems(self):
-        return json.loads(self.desktop.output(self.desktop.program, 'check', self.site.file, '--json'))['problems']
+        """Without the warning that these tests earn by starting the server again and again."""
+        report = json.loads(self.desktop.output(self.desktop.program, 'check', self.site.file, '--json'))
+        return [each for each in report['problems'] if each['findings'] != ['log.restart_loop']]
 
     def diagnose(self, headline, evidence=''):
         """Returns the advised commands."""
