@@ -21052,6 +21052,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Too few requests were seen to compare this activity: {activity}.</source>
         <translation>Es gab zu wenige Anfragen, um diese Aktivität zu vergleichen: {activity}.</translation>
     </message>
+    <message>
+        <source>At that time: {value}</source>
+        <translation>Zu diesem Zeitpunkt: {value}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -21052,6 +21052,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Too few requests were seen to compare this activity: {activity}.</source>
         <translation>No se vieron suficientes solicitudes para comparar esta actividad: {activity}.</translation>
     </message>
+    <message>
+        <source>At that time: {value}</source>
+        <translation>En ese momento: {value}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -21052,6 +21052,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Too few requests were seen to compare this activity: {activity}.</source>
         <translation>Trop peu de requêtes ont été vues pour comparer cette activité : {activity}.</translation>
     </message>
+    <message>
+        <source>At that time: {value}</source>
+        <translation>À ce moment-là : {value}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -20817,6 +20817,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Too few requests were seen to compare this activity: {activity}.</source>
         <translation>リクエストが少なく、次の操作を比較できません: {activity}。</translation>
     </message>
+    <message>
+        <source>At that time: {value}</source>
+        <translation>その時点の状況: {value}</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -187,7 +187,9 @@ bool GuideFollow::perform(const ProcedureAction &action)
     const Result<ProofResult> done = m_guide->perform(action);
     if (m_printer && !wasHalted && m_guide->isHalted())
         m_printer->say(u"No further step begins. Type run to go on."_s);
-    if (!done)
+    if (!done && action.kind == Action::Prove && done.error().code == "rollout.gate"_L1)
+        m_printer->say(u"No output is being asked for."_s);
+    else if (!done)
         report(done.error());
     else if (!done.value().isGood)
         m_printer->say(done.value().evidence.english());
@@ -239,14 +241,9 @@ bool GuideFollow::ask(Result<ProcedureAction> prepared)
 void GuideFollow::rollBack()
 {
     const bool isOfRun = m_guide->goAhead() != nullptr;
-    if (!isOfRun && !m_options.runs) {
+    if (!isOfRun && !m_options.runs)
         perform({Action::RollBack});
-        return;
-    }
-    Result<ProcedureAction> back = m_guide->prepare({isOfRun ? Action::RollBack : Action::RunBack});
-    if (back && !back.value().scope)
-        perform(back.value());
-    else if (!ask(std::move(back)))
+    else if (!ask(m_guide->prepare({Action::RunBack})))
         isOfRun ? m_printer->say(u"No further step begins. Type run to go on."_s) : end(StatusFailed);
 }
 

@@ -412,7 +412,7 @@ void GuidePrinter::showEnd(bool isLeftToUndo)
                 sayCommand(u"    "_s + command);
         }
     }
-    if (isLeftToUndo && !m_rollout->remainingUndo().empty())
+    if (isLeftToUndo && (m_rollout->state().plan->isRollback() || !m_rollout->remainingUndo().empty()))
         say(u"To be guided back: "_s + commandFor(u"rollback"_s));
 }
 

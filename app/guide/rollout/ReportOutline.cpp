@@ -32,7 +32,7 @@ public:
         all = {listed(u"experience"_s, QT_TRANSLATE_NOOP("Wording", "What users experienced"), experienceOf(m_state))};
         if (m_state.phase == RolloutPhase::Completed)
             all.push_back(due());
-        if (m_options.current && m_state.phase == RolloutPhase::Aborted && !m_state.plan->isRollback())
+        if (m_options.current && m_state.phase == RolloutPhase::Aborted)
             std::ranges::move(undoingOf(*m_options.current, m_options.wording), std::back_inserter(all));
         all.insert(all.end(),
                    {overrides(), absences(),
@@ -209,6 +209,11 @@ std::vector<ReportOutline::Section> undoingOf(const Rollout &rollout, const Word
     for (const ProcedureStep *step : rollout.remainingUndo())
         undo.lines.push_back(
             {{step->back.text.in(language)}, u"to undo: "_s + step->back.text.english(), step->back.commands});
+    const RolloutState &state = rollout.state();
+    for (std::size_t i = state.step; state.plan->isRollback() && i < state.plan->steps.size(); ++i) {
+        if (const ProcedureStep &step = state.plan->steps[i]; !step.commands.empty())
+            undo.lines.push_back({{step.title.in(language)}, u"to undo: "_s + step.title.english(), step.commands});
+    }
     if (undo.lines.empty())
         undo.lines.push_back({{phrases.text({QT_TRANSLATE_NOOP("Wording", "Nothing.")}), {}, PlanOutline::Tone::Good},
                               u"Nothing is left to undo."_s});

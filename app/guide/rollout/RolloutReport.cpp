@@ -352,7 +352,7 @@ std::vector<GuideText> experienceOf(const RolloutState &state)
     if (prior.contains(u"step"))
         add(QT_TRANSLATE_NOOP("Wording", "The procedure was abandoned at this step: {value}."), prior[u"step"]);
     if (const QString cause = prior[u"cause"].toString(); !cause.isEmpty() && impact.incidents.filter(cause).isEmpty())
-        add("{value}", cause);
+        add(QT_TRANSLATE_NOOP("Wording", "At that time: {value}"), cause);
     if (!prior.isEmpty())
         add(QT_TRANSLATE_NOOP("Wording", "These figures cover the procedure and its rollback."));
     lines.push_back(impact.requestsText());

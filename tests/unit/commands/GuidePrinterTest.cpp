@@ -61,6 +61,24 @@ TEST(GuidePrinter, AnInterruptedRollbackGoesOnAsARollback)
                 testing::EndsWith("to go on: guide rollback " + bench.path.toStdString() + '\n'));
 }
 
+TEST(GuidePrinter, AnAbortedRollbackSaysWhatItHasNotDone)
+{
+    RolloutBench bench;
+    bench.start(bench.plan(u"restart"_s));
+    ASSERT_TRUE(bench.reach(u"app1.start-again"_s));
+    bench.path += u".back"_s;
+    bench.start(planRollback(bench.rollout->state(), *bench.cluster.last).value());
+    ASSERT_TRUE(bench.rollout->abort({}));
+    QTemporaryFile printed;
+    ASSERT_TRUE(printed.open());
+    Output out(printed.handle());
+    GuidePrinter({out, out}, GuidePrinter::Form::Text, *bench.rollout, bench.cluster.clock, u"guide"_s, [] {
+    }).happened({.kind = RolloutEvent::Kind::Aborted, .utc = bench.cluster.clock.utc()});
+    printed.seek(0);
+    EXPECT_THAT(printed.readAll().toStdString(),
+                testing::ContainsRegex("to undo: Put app1 back into the proxy.*To be guided back: guide rollback"));
+}
+
 TEST(GuidePrinter, OneServerIsNotDrainedAndAFailedCommandComesBeforeAnyQuestion)
 {
     RolloutBench bench(1);
