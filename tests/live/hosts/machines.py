@@ -88,7 +88,7 @@ class Host:
 class Site(contextlib.ExitStack):
     """A production cluster. `hosts` has its nodes, `proxy` and `database`; `file` is its cluster file."""
 
-    def open(self, desktop, count, has_systemd=False, **settings):
+    def open(self, desktop, count, has_systemd=False, has_canary=False, **settings):
         self.desktop = desktop
         self.shared = Path(self.enter_context(tempfile.TemporaryDirectory()))
         # An overlay cannot write to every kind of file system.
@@ -101,7 +101,7 @@ class Site(contextlib.ExitStack):
             printf '#!/bin/sh\\nexec /usr/bin/ssh -F none -i %s/person -o UserKnownHostsFile=%s/known "$@"\\n' \\
                 "$PWD" "$PWD" >client/ssh; chmod +x client/ssh''', cwd=self.shared)
         desktop.environment['PATH'] = f'{self.shared}/client:{ENVIRONMENT["PATH"]}'
-        demo, self.file = desktop.start_cluster('--nodes', str(count), '--release', OLD)
+        demo, self.file = desktop.start_cluster('--nodes', str(count), '--release', OLD, *['--canary'] * has_canary)
         self.callback(demo.terminate)
         self.callback(desktop.start('sh', '-c', 'exec cat <>demo', cwd=self.shared, stdout=demo.stdin).kill)
 

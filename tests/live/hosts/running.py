@@ -81,7 +81,7 @@ class Scenes:
         return {node['version'] for node in report['nodes']}
 
     def test_three_nodes_take_one_answer_and_lose_no_request(self):
-        self.open(3, has_systemd=True)
+        self.open(3, has_systemd=True, has_canary=True)  # which gives the soak its evidence
         guide = self.run_it('upgrade', '--to', NEW, '--soak', '1s', '--journal', self.journal)
         guide.process.stdin.close()
         self.assertEqual(self.end(guide), 0, guide.text[-3000:])
