@@ -165,13 +165,30 @@ private:
             std::ranges::any_of(from.commands, [](const CommandTemplate &each) {
                 return each.operation == "proxy.drain"_L1 || each.operation == "proxy.restore"_L1;
             });
-        if (step.exit.empty() ||
-            (mayBeHalfDone && std::ranges::count(step.exit, GateKind::Confirmed, &Gate::kind) == 0))
+        if (step.exit.empty() || mayBeHalfDone || goesOnAfterStart(step, from.backCommands))
+            askWhetherDone(step);
+        return step;
+    }
+
+    static bool startsServer(const CommandTemplate &command)
+    {
+        return command.operation == "service.restart"_L1 || command.operation == "service.start"_L1;
+    }
+
+    /// A server that answers does not show that a script after its start has run.
+    static bool goesOnAfterStart(const ProcedureStep &step, const std::vector<CommandTemplate> &from)
+    {
+        return step.commands.size() > 1 && std::ranges::any_of(from, startsServer) && !from.back().script.isEmpty() &&
+               step.commands.back().run.contains(u'\n');
+    }
+
+    void askWhetherDone(ProcedureStep &step)
+    {
+        if (std::ranges::count(step.exit, GateKind::Confirmed, &Gate::kind) == 0)
             step.exit.push_back(
                 {.id = step.id + u".confirmed"_s,
-                 .question = text(QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Is this done?")), nodes),
+                 .question = text(QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Is this done?")), step.nodes),
                  .isProvenByRun = true});
-        return step;
     }
 
     /// Replaces the steps with the way back that the request lists.
@@ -243,6 +260,8 @@ private:
         step.commands = commands(from.commands, nodes);
         step.entry = gates(from.entry, step.id + u".before"_s, nodes);
         step.exit = gates(from.exit, step.id, nodes);
+        if (goesOnAfterStart(step, from.commands))
+            askWhetherDone(step);
         step.back = {text(from.backText, nodes), commands(from.backCommands, nodes), text(from.backLost, nodes)};
         step.source = from.source;
         for (const QString &line : from.diff)
@@ -255,10 +274,7 @@ private:
         step.traits = from.traits;
         if (cutsOff(step))
             step.traits.add(PlanTrait::CutsOff);
-        const auto restarts = [](const CommandTemplate &each) {
-            return each.operation == "service.restart"_L1 || each.operation == "service.start"_L1;
-        };
-        if (step.worked.isEmpty() && std::ranges::any_of(from.backCommands, restarts))
+        if (step.worked.isEmpty() && std::ranges::any_of(from.backCommands, startsServer))
             step.traits.add(PlanTrait::BackRestarts);
         step.settles = earlier(from.settles, touched);
         if (from.settles.contains(name))

@@ -343,6 +343,18 @@ TEST_F(CommandsTest, AVariableOfComposeIsNamedWithItsPlaceButNotItsValue)
               path(u"opt/compose.yml:2:MM_SQLSETTINGS_TRACE\n"_s));
 }
 
+TEST_F(CommandsTest, AHealthyServerDoesNotVouchForTheReloadAfterItsStart)
+{
+    const auto asksForCommands = [this] {
+        return std::ranges::any_of(plan().step(u"app1.start-again"_s)->exit, &Gate::isProvenByRun);
+    };
+    m_request.procedure = u"restart"_s;
+    EXPECT_FALSE(asksForCommands());
+    m_file.install = {.kind = InstallSettings::Kind::Docker};
+    m_file.install->composeFiles = {path(u"opt/compose.yml"_s)};
+    EXPECT_TRUE(asksForCommands());
+}
+
 TEST_F(CommandsTest, ANewServerIsInstalledAsTheOthersAre)
 {
     install();
