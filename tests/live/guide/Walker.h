@@ -298,7 +298,6 @@ private:
         if (step.name() == u"stop-all" && m_kind.isRestore() && m_goAhead && !m_shown.join(u' ').contains(u"RENAME"))
             fault(5, u"it stops the server on the first go-ahead"_s);
         m_servers.letUsersWork(m_kind.isUpgrade() && step.isSoak);
-        m_unsavedPosts = m_data.postsNotInBackup();
         const auto &all = state().plan->steps;
         const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto &each) { return each.isSoak; });
         const bool isLast = step.id == (last == all.rend() ? all.back() : *last).id;
@@ -328,6 +327,7 @@ private:
         if (!m_runs.contains(step.id))
             begin(step);
         m_runs[step.id] = std::max(0, m_runs[step.id]) + 1;
+        m_unsavedPosts = m_data.postsNotInBackup();
         std::vector<std::size_t> indexes;
         for (std::size_t i = 0; i < step.commands.size(); ++i) {
             if (std::ranges::count(offer.commands, i, &StepOffer::Command::index) > 0 ||
