@@ -40,6 +40,11 @@ public:
     /// Null until it has a value.
     T *get() { return m_value.get(); }
     const T *get() const { return m_value.get(); }
+    const T &orEmpty() const
+    {
+        static const T empty{};
+        return m_value ? *m_value : empty;
+    }
     /// Creates the value on first use.
     T &made()
     {

@@ -51,10 +51,7 @@ Result<void> AuditCommand::start()
         if (Result<void> allowed = checkOutputFile(m_wish.hostScript, OutputKind::HostScript); !allowed)
             return allowed;
     }
-    Watch::Options options;
-    options.isOneRound = true;
-    options.alsoAsked = QStringList{u"config"_s};
-    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
+    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::makeRound(m_invocation, {.alsoAsked = {u"config"_s}});
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();

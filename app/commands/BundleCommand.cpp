@@ -157,11 +157,8 @@ Result<void> BundleCommand::start()
 
 Result<void> BundleCommand::startCollecting()
 {
-    Watch::Options options;
-    options.isOneRound = true;
-    options.history = &m_round;
     m_round.setRetries(m_invocation.retries);
-    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
+    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::makeRound(m_invocation, {.history = &m_round});
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();

@@ -112,7 +112,10 @@ QString evidenceMark(const ClusterState &state)
         mark += problem.id + QString::number(problem.changes.size());
         for (const TargetId id : problem.affected()) {
             const TargetFacts &facts = state.target(id).facts;
-            mark += facts.inspected.keys().join(u' ') + QString::number(int(facts.log.status));
+            const auto markOf = [](const auto &...read) { return QString((QString::number(int(bool(read))) + ...)); };
+            mark += markOf(facts.logSurvey, facts.host, facts.proxy, facts.accessLog, facts.dump, facts.settingsFile,
+                           facts.statements) +
+                    QString::number(int(facts.log.status));
         }
     }
     return mark;

@@ -62,15 +62,12 @@ CheckCommand::CheckCommand(Invocation invocation, Wish wish, Terminal terminal)
 
 Result<void> CheckCommand::start()
 {
-    Watch::Options options;
-    options.isOneRound = true;
-    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
+    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::makeRound(m_invocation);
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();
     connect(&m_engine->watch(), &Watch::finished, this, &CheckCommand::finish);
-    for (Inspector *inspector : m_engine->watch().findChildren<Inspector *>())
-        connect(&m_engine->watch(), &Watch::answered, inspector, &Inspector::lookAhead);
+    connect(&m_engine->watch(), &Watch::answered, &m_engine->watch().readers(), &ReaderRunner::lookAhead);
     if (!m_wish.isSilent)
         m_question = TrustQuestion::ask(m_engine->awaited(m_wish.awaitsLogs), m_engine->agreements(), m_invocation,
                                         m_terminal, [this](bool) { begin(); });
@@ -105,22 +102,15 @@ bool CheckCommand::inspect()
         left = std::min(left, std::chrono::duration_cast<Milliseconds>(m_deadline - now) - Margin);
     if (left <= Milliseconds::zero())
         return false;
-    if (m_wish.awaitsLogs)
-        watch.logs().readAll();
-    else if (m_wish.readsLogs && watch.file().rules->investigate)
-        watch.logs().readForAlarms();
+    using enum LogTails::Scope;
+    watch.logs().readOnce(m_wish.awaitsLogs                                     ? AllErrors
+                          : m_wish.readsLogs && watch.file().rules->investigate ? Alarms
+                                                                                : Trouble);
+    watch.logs().addProxyToRound();
     m_engine->limit().startAt(now + left);
-    for (Inspector *inspector : watch.findChildren<Inspector *>()) {
-        if (!inspector->lookOnce())
-            continue;
-        ++m_pendingInspectors;
-        const auto done = [this] {
-            if (--m_pendingInspectors == 0)
-                finish();
-        };
-        connect(inspector, &Inspector::looked, this, done, Qt::SingleShotConnection);
-    }
-    return m_pendingInspectors > 0;
+    connect(&watch.readers(), &ReaderRunner::idle, this, &CheckCommand::finish, Qt::UniqueConnection);
+    watch.readers().lookOnce();
+    return true;
 }
 
 bool CheckCommand::followAccessLog()
@@ -129,14 +119,10 @@ bool CheckCommand::followAccessLog()
     Watch &watch = m_engine->watch();
     const QMap<QString, bool> failures = failuresAtProxy(*watch.state());
     const TimePoint next = m_engine->clock().now() + Pause;
-    const bool isIdle = m_pendingInspectors == 0;
+    const bool isIdle = !watch.readers().isBusy();
     if (isIdle && m_invocation.retries && failures.values().contains(true) &&
         next + watch.file().timeout < m_deadline) {
-        auto *reader = watch.findChild<AccessLogReader *>();
-        connect(reader, &Inspector::looked, this, &CheckCommand::finish, Qt::SingleShotConnection);
-        if (!m_nextReading)
-            m_nextReading = m_engine->clock().makeTimer([reader] { reader->readNow(); });
-        m_nextReading->startAt(next);
+        watch.accessLog()->readAt(next);
         m_engine->limit().startAt(m_deadline);
         return true;
     }
@@ -154,7 +140,7 @@ void CheckCommand::finish()
         return;
     m_engine->limit().stop();
     ClusterStatePtr state = m_engine->watch().state();
-    // Answers age while the inspectors work, which must not change the result. Only what they find may.
+    // Answers age while the readers work, which must not change the result. Only what they find may.
     if (!m_wish.awaitsLogs && (outcomeOf(*state) != outcomeOf(*m_round) ||
                                (state->state == State::Unknown) != (m_round->state == State::Unknown)))
         state = m_round;

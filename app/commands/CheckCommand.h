@@ -34,7 +34,7 @@ public:
 
 private:
     void begin();
-    /// Returns whether there is anything to wait for.
+    /// False if no time is left for it.
     bool inspect();
     /// Reads on while the access log leaves a doubt, and inspects what it has shown after the round. False: it is done.
     bool followAccessLog();
@@ -47,10 +47,8 @@ private:
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
     TimePoint m_deadline;
-    std::unique_ptr<Timer> m_nextReading;
     ClusterStatePtr m_round; ///< as the round left it; null until then
     ClusterStatePtr m_result;
-    int m_pendingInspectors = 0;
     bool m_isFinished = false;
 };
 

@@ -83,6 +83,12 @@ Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invoc
     return engine;
 }
 
+Result<std::unique_ptr<CommandWatch>> CommandWatch::makeRound(const Invocation &invocation, Watch::Options options)
+{
+    options.isOneRound = true;
+    return make(invocation, std::move(options));
+}
+
 std::vector<Agreement> CommandWatch::awaited(bool isForLogs) const
 {
     std::vector<Agreement> awaited = agreementsFor(m_watch->file());

@@ -28,6 +28,8 @@ class CommandWatch
 public:
     /// Loads the file (or starts the built-in cluster) and applies overrides from the command line.
     static Result<std::unique_ptr<CommandWatch>> make(const Invocation &invocation, Watch::Options options);
+    /// For a single round.
+    static Result<std::unique_ptr<CommandWatch>> makeRound(const Invocation &invocation, Watch::Options options = {});
 
     Clock &clock() { return m_clock; }
     Watch &watch() { return *m_watch; }

@@ -92,7 +92,7 @@ void CompareCommand::readCluster(const QString &path)
 {
     m_invocation.file = path;
     m_invocation.isDemo = path.isEmpty();
-    auto engine = CommandWatch::make(m_invocation, {.isOneRound = true, .alsoAsked = {u"config"_s}});
+    auto engine = CommandWatch::makeRound(m_invocation, {.alsoAsked = {u"config"_s}});
     if (!engine)
         return take(engine.error());
     m_engine = std::move(engine).value();

@@ -54,8 +54,8 @@ Result<void> GoroutinesCommand::start()
         return {};
     }
     // The round only opens the way to the nodes.
-    Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(
-        m_invocation, {.isOneRound = true, .filter = [](const ProbeSpec &spec) { return spec.isPrimary; }});
+    Result<std::unique_ptr<CommandWatch>> engine =
+        CommandWatch::makeRound(m_invocation, {.filter = [](const ProbeSpec &spec) { return spec.isPrimary; }});
     if (!engine)
         return engine.error();
     m_engine = std::move(engine).value();

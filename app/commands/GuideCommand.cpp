@@ -168,10 +168,7 @@ Result<void> GuideCommand::startRound()
         }
         return file ? follow({}, file.value()) : file.error();
     }
-    Watch::Options options;
-    options.isOneRound = true;
-    options.alsoAsked = QStringList{u"config"_s};
-    Result<std::unique_ptr<CommandWatch>> made = CommandWatch::make(m_invocation, options);
+    Result<std::unique_ptr<CommandWatch>> made = CommandWatch::makeRound(m_invocation, {.alsoAsked = {u"config"_s}});
     if (!made)
         return made.error();
     m_watch = std::move(made).value();

@@ -142,7 +142,7 @@ Result<void> LogsCommand::start()
         return engine.error();
     m_engine = std::move(engine).value();
     Watch &watch = m_engine->watch();
-    connect(&watch, &Watch::finished, &watch.logs(), [&watch] { watch.logs().readAll(); });
+    connect(&watch, &Watch::finished, &watch.logs(), [&watch] { watch.logs().readOnce(LogTails::Scope::AllErrors); });
     connect(&watch, &Watch::stateChanged, this, [this, &watch] {
         const ClusterStatePtr state = watch.state();
         const WorkloadFact *workload = workloadOf(*state);

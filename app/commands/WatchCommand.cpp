@@ -226,8 +226,7 @@ void WatchCommand::look()
         returnFreeMemory();
     }
     if (!m_invocation.isQuiet && !state->isFirstSweep && state->file->hasProxy()) {
-        const QString note =
-            accessLogNote(state->target(state->file->proxyId()).facts.inspected[u"access"].toObject(), Wording());
+        const QString note = accessLogNote(state->target(state->file->proxyId()).facts.accessLog.orEmpty(), Wording());
         if (!note.isEmpty() && std::exchange(m_accessLogNote, note) != note)
             complain(m_terminal.errors, u"proxy.accessLog: "_s + note);
     }

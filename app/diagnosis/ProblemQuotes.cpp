@@ -75,9 +75,8 @@ public:
         const bool isOfProxy = !m_problem.blamed.empty() && file.isProxy(m_problem.blamed.front());
         for (const TargetStatePtr &target : m_state.targets) {
             const bool isWitness = file.isProxy(target->id) ? !m_problem.part && !m_activities.isEmpty() : !isOfNodes;
-            if (!target->facts.inspected.isEmpty() &&
-                (isWitness || std::ranges::binary_search(m_problem.blamed, target->id)))
-                take(target->facts.inspected[u"logs"][u"errors"], isOfProxy && !file.isProxy(target->id));
+            if (target->facts.logSurvey && (isWitness || std::ranges::binary_search(m_problem.blamed, target->id)))
+                take(target->facts.logSurvey->errors, isOfProxy && !file.isProxy(target->id));
         }
         std::vector<ServerQuote> quotes;
         for (const auto &[reason, group] : m_groups) {

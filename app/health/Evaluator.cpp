@@ -100,11 +100,11 @@ void Evaluator::observe(const Observation &observation)
     if (const QString &probe = observation.spec->id; probe.startsWith(OwnRequestPrefix))
         return m->targets[id.index()].counters.noteOwn(probe.mid(OwnRequestPrefix.size()), observation.outcome);
     m->firstAnswerAt = std::min(m->firstAnswerAt, observation.outcome.at);
-    const auto *told = observation.facts.empty() ? nullptr : std::get_if<InspectionFact>(observation.facts.data());
-    if (told && told->topic == RecalledTopic)
-        return m->activities.recall(told->result);
-    if (told && told->topic == AccessTopic)
-        m->isDirty |= m->activities.log().add(told->result, observation.outcome.at,
+    const Fact *told = observation.facts.empty() ? nullptr : observation.facts.data();
+    if (const auto *recalled = std::get_if<RecalledFact>(told))
+        return m->activities.recall(recalled->stored);
+    if (const auto *access = std::get_if<AccessFact>(told))
+        m->isDirty |= m->activities.log().add(*access, observation.outcome.at,
                                               std::chrono::duration<double>(m->file.rules->slow).count());
     if (m->file.isNode(id) &&
         std::ranges::any_of(observation.facts, [&](const Fact &each) { return showsChange(each, facts(id)); }))

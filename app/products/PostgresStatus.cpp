@@ -177,14 +177,12 @@ SchemaFact schemaIn(const QJsonObject &status)
     return {applied.empty() ? QString() : QString::number(applied.back()), applied, status["highest"_L1].toString()};
 }
 
-QJsonArray longStatementsIn(const QJsonObject &status)
+std::vector<StatementsFact::Statement> longStatementsIn(const QJsonObject &status)
 {
-    QJsonArray statements;
+    std::vector<StatementsFact::Statement> statements;
     for (const QJsonValue row : status["statements"_L1].toArray()) {
         if (statements.size() < 3 && row[u"text"].isString())
-            statements.append(QJsonObject{{u"text"_s, row[u"text"]},
-                                          {u"count"_s, amountIn(row[u"count"])},
-                                          {u"seconds"_s, amountIn(row[u"seconds"])}});
+            statements.push_back({row[u"text"].toString(), amountIn(row[u"count"]), amountIn(row[u"seconds"])});
     }
     return statements;
 }
@@ -228,8 +226,8 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
         facts.emplace_back(gitlab::migrationsIn(rows.toArray(), !status["split"_L1].toBool()));
     if (SchemaFact schema = schemaIn(status); !schema.migrations.empty())
         facts.emplace_back(std::move(schema));
-    if (const QJsonArray statements = longStatementsIn(status); !statements.isEmpty())
-        facts.emplace_back(InspectionFact{u"database"_s, {{u"at"_s, fact.now}, {u"statements"_s, statements}}});
+    if (StatementsFact seen{fact.now, longStatementsIn(status)}; !seen.statements.empty())
+        facts.emplace_back(std::move(seen));
     return facts;
 }
 

@@ -100,9 +100,8 @@ Observation Product::read(const Answer &answer) const
     Observation observation = answer.spec->expectation ? expectations::read(answer) : readOwn(answer);
     if (answer.spec->isPrimary && answer.http()) {
         observation.software = proxy_statistics::softwareIn(answer.http()->header("Server"));
-        // Alone, it would not count as an exchange.
         if (!observation.facts.empty() && !upstream::hintsIn(*answer.http()).isEmpty())
-            observation.facts.emplace_back(InspectionFact{UpstreamTopic, {{u"isNamed"_s, true}}});
+            observation.facts.emplace_back(UpstreamFact());
     }
     return observation;
 }

@@ -84,7 +84,7 @@ ProbeSpecPtr probe(const ClusterFile &file, const std::vector<ProbeSpecPtr> &ofP
 bool isDue(const TargetFacts &proxy)
 {
     const auto last = proxy.outcomes.find(ProbeId);
-    return namesUpstreams(proxy) && proxy.reachability.isLive() &&
+    return proxy.namesUpstreams && proxy.reachability.isLive() &&
            (last == proxy.outcomes.end() || !last->second.answered() ||
             proxy.reachability.lastAnswer - last->second.at > BetweenBursts);
 }

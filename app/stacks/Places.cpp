@@ -230,7 +230,7 @@ std::vector<QJsonObject> stuckEvidence(const std::vector<StackDump> &dumps)
     return all;
 }
 
-QJsonObject dumpSummary(const StackDump &dump, const DumpBaseline &baseline)
+DumpSummary dumpSummary(const StackDump &dump, const DumpBaseline &baseline)
 {
     constexpr qsizetype MostPlaces = 6;
     constexpr qsizetype MostFrames = 32;
@@ -248,10 +248,8 @@ QJsonObject dumpSummary(const StackDump &dump, const DumpBaseline &baseline)
         json.insert(u"lasting", place.isStuck && place.before >= (place.kind->many > 0 ? place.kind->many : Crowd));
         places.append(json);
     }
-    QJsonObject summary{{u"total"_s, dump.total}, {u"ofWebSockets"_s, ofWebSockets}, {u"places"_s, places}};
-    if (perWebSocket >= 2) // a reader and a writer; one alone is a coincidence
-        summary.insert(u"perWebSocket", perWebSocket);
-    return summary;
+    // A reader and a writer; one alone is a coincidence.
+    return {dump.total, ofWebSockets, perWebSocket >= 2 ? perWebSocket : 0, places};
 }
 
 } // namespace rollcall

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "stacks/DumpSummary.h"
 #include "stacks/StackDump.h"
-#include <QJsonObject>
 
 namespace rollcall {
 
@@ -36,10 +36,7 @@ QJsonObject placeEvidence(const StackDump &dump, const WaitPlace &place);
 /// `holder` of their lock, and whether the server is `stopping`. `dumps` are of one process, oldest first.
 std::vector<QJsonObject> stuckEvidence(const std::vector<StackDump> &dumps);
 
-/// The topic under which a watch keeps dumpSummary().
-inline constexpr QLatin1StringView GoroutineTopic("goroutines");
-/// What is worth keeping of a dump: `total`, `ofWebSockets`, `perWebSocket` if it shows, and the first `places`. Each
-/// is its evidence with `stack`, `excess` and `lasting` (stuck in both dumps).
-QJsonObject dumpSummary(const StackDump &dump, const DumpBaseline &baseline);
+/// With the first few places.
+DumpSummary dumpSummary(const StackDump &dump, const DumpBaseline &baseline);
 
 } // namespace rollcall

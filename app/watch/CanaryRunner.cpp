@@ -18,7 +18,7 @@ void CanaryRunner::start(const std::vector<const Product *> &products, CanaryCon
     }
     if (!m_monitor)
         return;
-    m_isBusy = context.isOneRound;
+    m_isBusy = true;
     m_monitor->start();
 }
 

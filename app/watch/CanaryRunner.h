@@ -18,7 +18,7 @@ public:
     void runNow();
     void runEverywhere();
     void setPaused(bool isPaused);
-    /// Whether a single round is still running.
+    /// Whether it has started and not finished. Only a single round finishes.
     bool isBusy() const { return m_isBusy; }
 
 private:

@@ -84,11 +84,13 @@ void FollowUpProbes::observe(const Observation &observation, const Answer &answe
         askAgainAfterReturn(target);
     const bool hasJustStopped =
         before == Reachability::Kind::Answers && after != before && observation.outcome.failure == NetFailure::Refused;
-    if (hasJustStopped || newestRestart(facts) != lastRestart)
-        askAfterRestart(target);
-    askAboutFaults(target, answer.spec, wasFaulty);
-    if (after != Reachability::Kind::Answers && answer.spec->isPrimary && !answer.spec->isThorough)
-        askOtherPorts(target, facts);
+    if (!m_options.isOneRound) { // these only hasten what a later interval would show
+        if (hasJustStopped || newestRestart(facts) != lastRestart)
+            askAfterRestart(target);
+        askAboutFaults(target, answer.spec, wasFaulty);
+        if (after != Reachability::Kind::Answers && answer.spec->isPrimary && !answer.spec->isThorough)
+            askOtherPorts(target, facts);
+    }
     // If only its thorough health check got no answer, it is being asked plainly. After a 429, the primary probe may
     // have to wait for minutes.
     const bool isLimited = observation.outcome.kind == Outcome::Kind::RateLimited;
@@ -109,7 +111,7 @@ void FollowUpProbes::observe(const Observation &observation, const Answer &answe
 /// A process that crashes on start is up and down within a few seconds, which would look like a single restart.
 void FollowUpProbes::askAfterRestart(const WatchedTarget &target)
 {
-    if (m_options.isOneRound || !m_options.retries)
+    if (!m_options.retries)
         return;
     for (const ProbeSpecPtr &spec : target.specs) {
         const bool showsRestarts = (spec->isPrimary && !spec->isThorough) || spec->id == "metrics"_L1;
@@ -126,8 +128,7 @@ void FollowUpProbes::askAboutFaults(const WatchedTarget &target, const ProbeSpec
 {
     const TargetFacts &facts = *m_snapshots.builder().facts()[answered->target.index()];
     const TimePoint now = m_clock.now();
-    if (m_options.isOneRound || !facts.reachability.isLive() || now < target.limitedUntil ||
-        wasFaulty == isFaulty(facts, answered->id))
+    if (!facts.reachability.isLive() || now < target.limitedUntil || wasFaulty == isFaulty(facts, answered->id))
         return;
     const auto isRare = [&target](const ProbeSpec &spec) { return target.isOnDemand(spec) && !spec.isSparing; };
     if (!wasFaulty) {
@@ -153,7 +154,7 @@ void FollowUpProbes::askAboutFaults(const WatchedTarget &target, const ProbeSpec
 /// they are the proof that the process is alive and the network works.
 void FollowUpProbes::askOtherPorts(const WatchedTarget &target, const TargetFacts &facts)
 {
-    if (m_options.isOneRound || facts.reachability.kind == Reachability::Kind::NoTls)
+    if (facts.reachability.kind == Reachability::Kind::NoTls)
         return;
     for (const ProbeSpecPtr &spec : target.specs) {
         const auto last = facts.outcomes.find(spec->id);
@@ -185,12 +186,13 @@ void FollowUpProbes::askAgainAfterReturn(WatchedTarget &target)
         const ProbeSpecPtr &spec = target.specs[i];
         if (spec->isPrimary || spec->interval == Milliseconds::zero())
             continue;
-        const auto &outcomes = m_snapshots.builder().facts()[spec->target.index()]->outcomes;
-        const auto last = outcomes.find(spec->id);
-        if (m_options.isOneRound && last != outcomes.end() && last->second.kind != Outcome::Kind::Failed)
-            continue;
-        if (!m_options.isOneRound && needsGossipKey(*m_snapshots.builder().facts()[spec->target.index()], spec->id))
+        const TargetFacts &facts = *m_snapshots.builder().facts()[spec->target.index()];
+        if (const auto last = facts.outcomes.find(spec->id); m_options.isOneRound) {
+            if (last != facts.outcomes.end() && last->second.kind != Outcome::Kind::Failed)
+                continue;
+        } else if (needsGossipKey(facts, spec->id)) {
             m_scheduler.setRest(spec, Scheduler::Rest::ForGood); // a restart may have turned encryption off
+        }
         target.askedAt[i] = m_clock.now();
         probes.push_back(spec);
     }
@@ -205,7 +207,7 @@ void FollowUpProbes::askAgain(const std::vector<Recheck> &rechecks, TimePoint en
         if (!isWanted || recheck.target.index() >= m_targets.size())
             continue;
         // In a single round, skip repeats that would finish too late.
-        if (m_options.isOneRound && recheck.at >= endOfRound)
+        if (recheck.at >= endOfRound)
             continue;
         const WatchedTarget &target = m_targets[recheck.target.index()];
         const auto spec = std::ranges::find_if(target.specs, [&](const ProbeSpecPtr &known) {
@@ -298,7 +300,7 @@ void FollowUpProbes::probeNow(TargetId id)
         // Repeating a test with a wrong password could lock the account that the server uses.
         std::ranges::copy_if(target.specs, std::back_inserter(probes), [&](const ProbeSpecPtr &spec) {
             return !spec->id.startsWith(u"test.") &&
-                   (spec->id != upstream::ProbeId || namesUpstreams(*m_snapshots.builder().facts()[i]));
+                   (spec->id != upstream::ProbeId || m_snapshots.builder().facts()[i]->namesUpstreams);
         });
         std::ranges::fill(target.askedAt, m_clock.now());
     }
@@ -308,7 +310,7 @@ void FollowUpProbes::probeNow(TargetId id)
 /// A single server has no hash that would show a changed setting, so its settings are read when a problem begins.
 void FollowUpProbes::askWhatChanged(const ClusterState &state)
 {
-    if (m_options.isOneRound || state.isPaused || state.file->nodes.size() != 1 || state.state < State::Warning ||
+    if (state.isPaused || state.file->nodes.size() != 1 || state.state < State::Warning ||
         !state.file->rules->investigate)
         return;
     const TargetFacts &facts = *m_snapshots.builder().facts().front();

@@ -273,14 +273,14 @@ bool LogAlarms::drop(const LogExcuses &excuses)
            }) > 0;
 }
 
-QJsonObject LogAlarms::of(const QString &node) const
+LogSurveyFact LogAlarms::of(const QString &node) const
 {
     QJsonArray faults;
     for (const auto &[key, alarm] : m_alarms) {
         if (alarm.nodes.contains(node))
             faults.append(alarm.told);
     }
-    return {{u"faults"_s, faults}, {u"outcomes"_s, m_outcomes}};
+    return {.faults = faults, .outcomes = m_outcomes};
 }
 
 QStringList LogAlarms::criticalTopics() const

@@ -33,8 +33,8 @@ public:
     /// True if that ends an alarm.
     bool drop(const LogExcuses &excuses);
 
-    /// The evidence of the node's `faults` and the `outcomes` in the last lines of all nodes.
-    QJsonObject of(const QString &node) const;
+    /// With only the faults and the outcomes.
+    LogSurveyFact of(const QString &node) const;
     QStringList criticalTopics() const;
     /// Whether the next lines may begin or end a fault that users feel at once.
     bool isUrgent() const { return m_isUrgent; }
@@ -58,7 +58,7 @@ private:
     QHash<QString, qint64> m_endedAt;  ///< by topic
     QHash<QString, qint64> m_workedAt; ///< by part, on any node
     QHash<QString, qint64> m_outcomesUntil;
-    QJsonArray m_outcomes;
+    std::vector<LoggedOutcome> m_outcomes;
     qint64 m_countsFrom = 0;
     bool m_isUrgent = false;
 };

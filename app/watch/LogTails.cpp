@@ -7,7 +7,6 @@
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartSubject.h"
 #include "platform/BackgroundTask.h"
-#include "trust/HostAgreement.h"
 #include "watch/TailFacts.h"
 
 namespace rollcall {
@@ -63,6 +62,13 @@ std::optional<std::size_t> apiOfferFor(const TargetState &node, BundleSource &so
     return offer == offers.end() ? std::nullopt : std::optional(std::size_t(offer - offers.begin()));
 }
 
+/// Counts the failures in a row; the pause of the rounds grows with them.
+Milliseconds pauseAfter(LogFact::Status status, int &failures, Milliseconds first)
+{
+    failures = status == LogFact::Status::Read ? 0 : std::min(failures + 1, 4);
+    return first * ((1 << failures) - 1);
+}
+
 QString proxyNameOf(const ClusterFile &file)
 {
     return file.hasProxy() ? file.targetName(file.proxyId()) : QString();
@@ -80,15 +86,13 @@ struct LogTails::Judged
     std::optional<LogAlarms> alarms = {};
 };
 
-LogTails::LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell)
-    : Inspector(&watch),
-      m_watch(watch),
-      m_clock(clock),
-      m_options(std::move(options)),
-      m_tell(std::move(tell)),
-      m_timer(clock.makeTimer([this] { fetch(); }))
+LogTails::LogTails(ReaderRunner &runner, const Watch::Options &options, Tell tell)
+    : WatchReader(runner),
+      m_readsByItself(options.readsLogs && runner.repeats()),
+      m_isBuiltIn(options.isBuiltIn),
+      m_tell(std::move(tell))
 {
-    connect(&watch, &Watch::stateChanged, this, &LogTails::follow);
+    connect(&m_watch, &Watch::stateChanged, this, &LogTails::follow);
 }
 
 QStringList LogTails::allNodes() const
@@ -106,30 +110,42 @@ void LogTails::readAll()
     want(allNodes());
 }
 
-void LogTails::readForAlarms()
+void LogTails::readOnce(Scope scope)
 {
-    m_wasAskedForAlarms = true;
-    m_excuses.take(*m_watch.state(), {});
-    want(witnessesLast(allNodes(), *m_watch.state()));
+    const ClusterStatePtr state = m_watch.state();
+    m_once = scope;
+    if (scope == Scope::AllErrors) {
+        readAll();
+    } else if (scope == Scope::Alarms) {
+        m_excuses.take(*state, {});
+        want(witnessesLast(allNodes(), *state));
+    } else if (state->file->rules->investigate) {
+        want(witnessesLast(logFocusOf(*state).sick, *state).mid(0, MostHostsAtOnce));
+    }
+}
+
+void LogTails::addProxyToRound()
+{
+    if (!m_wanted.isEmpty() && (m_wasAskedForAll || doRequestsFail(*m_watch.state())))
+        readProxy({});
 }
 
 /// What was read for a problem can be shown at once, while the API has its pause.
 bool LogTails::lacksIndex() const
 {
-    return m_wasAskedForAll && !m_index && m_readAt.isValid() && !m_options.isOneRound;
+    return m_wasAskedForAll && !m_index && m_readAt.isValid() && !m_once;
 }
 
 void LogTails::readSoon()
 {
     m_isInDoubt = true;
-    plan();
+    m_runner.wake(*this);
 }
 
 void LogTails::readProxy(Milliseconds age)
 {
     const QString proxy = proxyNameOf(m_watch.file());
-    if (!awaitsProxy() && m_options.agreements &&
-        hasProxyLog(*m_watch.state(), agreedCommands(*m_options.agreements)) &&
+    if (!awaitsProxy() && m_runner.isAgreed() && hasProxyLog(*m_watch.state(), m_runner.isAgreed()) &&
         m_nodes[proxy].askedAt <= m_clock.now() - std::max(age, LeastPause))
         want({proxy});
 }
@@ -138,15 +154,6 @@ bool LogTails::awaitsProxy() const
 {
     const QString proxy = proxyNameOf(m_watch.file());
     return m_wanted.contains(proxy) || (m_reading && m_reading->byHost.contains(proxy));
-}
-
-bool LogTails::lookOnce()
-{
-    if (m_watch.file().rules->investigate)
-        want(witnessesLast(logFocusOf(*m_watch.state()).sick, *m_watch.state()).mid(0, MostHostsAtOnce));
-    if (!m_wanted.isEmpty() && (m_wasAskedForAll || doRequestsFail(*m_watch.state())))
-        readProxy({});
-    return !m_wanted.isEmpty();
 }
 
 void LogTails::setFollowing(bool isFollowing)
@@ -158,7 +165,7 @@ void LogTails::setFollowing(bool isFollowing)
 bool LogTails::hasRounds() const
 {
     const ClusterFile &file = m_watch.file();
-    return m_options.readsLogs && !m_options.isOneRound && file.rules->investigate && file.rules->logInterval > 0s &&
+    return m_readsByItself && file.rules->investigate && file.rules->logInterval > 0s &&
            file.nodes.size() <= MostNodesInRounds;
 }
 
@@ -180,22 +187,18 @@ void LogTails::want(const QStringList &nodes)
 {
     m_wanted += nodes;
     m_wanted.removeDuplicates();
-    plan();
+    m_runner.wake(*this);
 }
 
-void LogTails::plan()
+std::vector<WatchReader::Request> LogTails::wanted(const ClusterState &state)
 {
     TimePoint at = m_isJudgedAnew ? TimePoint::min() : roundAt();
     for (const QString &name : std::as_const(m_wanted)) {
         const NodeLog &log = m_nodes[name];
         at = std::min(at, std::max(log.askedAt + LeastPause, log.awaitsApi ? m_apiAt : TimePoint::min()));
     }
-    const ClusterStatePtr state = m_watch.state();
-    const bool mayAsk = m_options.isOneRound || !(state->isFirstSweep || state->isPaused || state->isOffline);
-    if (mayAsk && !m_reading && at != TimePoint::max())
-        m_timer->startAt(std::max(at, m_clock.now()));
-    else
-        m_timer->stop(); // the next state asks again
+    return {
+        {.askedFor = m_reading ? TimePoint::max() : at, .timeout = std::max<Milliseconds>(state.file->timeout, 20s)}};
 }
 
 void LogTails::follow()
@@ -216,7 +219,6 @@ void LogTails::follow()
     });
     m_isInDoubt |= !std::exchange(m_wasFelt, isFelt) && isFelt;
     noticeTrouble(*state);
-    plan();
 }
 
 void LogTails::noticeTrouble(const ClusterState &state)
@@ -228,7 +230,7 @@ void LogTails::noticeTrouble(const ClusterState &state)
     const bool isIdle = !m_reading && m_wanted.isEmpty() && m_repeatAt == TimePoint::max();
     if (m_isFollowing && (isDue || isIdle))
         readAll();
-    if (!m_options.readsLogs || !state.file->rules->investigate || state.isFirstSweep)
+    if (!m_readsByItself || !state.file->rules->investigate || state.isFirstSweep)
         return;
     const LogFocus trouble = logFocusOf(state);
     // Pods that come and go by themselves are no reason to read logs.
@@ -239,16 +241,17 @@ void LogTails::noticeTrouble(const ClusterState &state)
     const bool isOther = trouble.sick != m_trouble.sick || trouble.since > m_trouble.since;
     const bool isOtherWork = std::exchange(m_work, work) != work;
     // The cause of what is over must not be taken for that of the next incident.
-    std::map<QString, LogFact> forgotten;
+    std::vector<std::pair<QString, Fact>> forgotten;
     for (const TargetStatePtr &target : isOther || isOtherWork ? state.targets : std::vector<TargetStatePtr>()) {
         const QString &name = target->settings.name;
         if (work.isEmpty() && target->facts.logReadAt.isValid() &&
             (trouble.sick.isEmpty() || (!trouble.sick.contains(name) && !isFresh(name))))
-            forgotten[name] = {};
+            forgotten.emplace_back(name, LogFact());
     }
     // Nor must the trouble that made the API fail keep it from telling of the next.
     if (isOther && trouble.sick.isEmpty()) {
-        m_api = {};
+        m_apiFailures = 0;
+        m_apiRoundAt = TimePoint::min();
         m_apiAt = std::min(m_apiAt, m_clock.now() + LeastPause);
     }
     m_trouble = trouble;
@@ -261,7 +264,7 @@ void LogTails::noticeTrouble(const ClusterState &state)
     m_isJudgedAnew |= isOther && std::ranges::any_of(trouble.sick, std::bind_front(&LogTails::isFresh, this));
     if (!work.isEmpty() && (isOtherWork || isDue))
         readAll();
-    m_tell(forgotten, {});
+    m_tell(forgotten);
 }
 
 void LogTails::ask(const TargetState &node, bool isWanted)
@@ -272,19 +275,19 @@ void LogTails::ask(const TargetState &node, bool isWanted)
     NodeLog &log = m_nodes[settings.name];
     const HostMachine machine = machineOf(settings, m_watch.file().jumpHost);
     const bool hasHost =
-        settings.isPod() ||
-        (m_options.agreements && !machine.login.isEmpty() &&
-         std::ranges::any_of(tailCommands(machine), std::bind_front(agreedCommands(*m_options.agreements), machine)));
-    const std::optional<std::size_t> offer = apiOfferFor(node, *reading.source);
+        settings.isPod() || (m_runner.isAgreed() && !machine.login.isEmpty() &&
+                             std::ranges::any_of(tailCommands(machine), std::bind_front(m_runner.isAgreed(), machine)));
+    const std::optional<std::size_t> offer = apiOfferFor(node, *reading.visit.source);
     const bool mayAskApi =
-        offer && (!reading.byApi.isEmpty() || (isWanted && now >= m_apiAt) || (reading.isRound && now >= m_api.until));
+        offer && (!reading.byApi.isEmpty() || (isWanted && now >= m_apiAt) || (reading.isRound && now >= m_apiRoundAt));
     log.awaitsApi = false;
     if (!isWanted && !node.facts.reachability.isLive()) {
         if (m_results.contains(settings.name))
             m_results[settings.name] = LogFact::Status::Failed;
-    } else if (hasHost && (isWanted || (now >= log.host.until && (!mayAskApi || now >= log.apiUntil)))) {
+    } else if (hasHost &&
+               (isWanted || (!m_runner.isRefused(*this, settings.name) && (!mayAskApi || now >= log.apiUntil)))) {
         // Where many nodes fail at once, the first ones tell why.
-        if (reading.byHost.size() >= MostHostsAtOnce && !m_options.isOneRound) {
+        if (reading.byHost.size() >= MostHostsAtOnce && !m_once) {
             if (isWanted && m_isFollowing && settings.isPod()) // they take turns
                 m_wanted.append(settings.name);
             log.askedAt = isWanted ? now : log.askedAt;
@@ -292,14 +295,13 @@ void LogTails::ask(const TargetState &node, bool isWanted)
         }
         log.askedAt = now;
         reading.byHost.append(settings.name);
-        settings.isPod() ? reading.fetch->askPod(*reading.source, node)
-                         : reading.fetch->askHost(m_watch.hosts(), machine);
+        settings.isPod() ? reading.fetch.askPod(node) : reading.fetch.askHost(m_watch.hosts(), machine);
     } else if (mayAskApi) {
         if (reading.byApi.isEmpty()) {
             const int most = std::max(FewLines / 2, 10'000 / int(m_watch.file().nodes.size()));
             reading.lines = isWanted ? ManyLines : std::min(m_isBusy ? ManyLines : FewLines, most);
             m_apiAt = isWanted ? now + ApiPause : m_apiAt;
-            reading.fetch->askApi(*reading.source, *offer, reading.lines);
+            reading.fetch.askApi(*offer, reading.lines);
         }
         reading.byApi.append(settings.name);
     } else if (isWanted && offer) {
@@ -307,21 +309,19 @@ void LogTails::ask(const TargetState &node, bool isWanted)
         m_wanted.append(settings.name);
     } else if (isWanted) {
         log.askedAt = now;
-        reading.fetch->results[settings.name] = LogFact::Status::NoAccess;
-        if (m_options.isBuiltIn && settings.token)
-            reading.fetch->takeBuiltInJournal(settings);
+        reading.fetch.results[settings.name] = LogFact::Status::NoAccess;
+        if (m_isBuiltIn && settings.token)
+            reading.fetch.takeBuiltInJournal(settings);
     }
 }
 
-void LogTails::fetch()
+void LogTails::read(const QString &, Visit &visit)
 {
     const TimePoint now = m_clock.now();
-    std::unique_ptr<BundleSource> source = m_watch.bundleSource();
-    const ClusterStatePtr state = source->state();
+    visit.source = m_watch.bundleSource();
+    const ClusterStatePtr state = visit.source->state();
     const ClusterFile &file = *state->file;
-    const Milliseconds timeout = m_options.isOneRound ? file.timeout : std::max<Milliseconds>(file.timeout, 20s);
-    Reading &reading = m_reading.emplace(Reading{
-        std::move(source), std::make_unique<TailFetch>(m_clock, timeout, [this] { judge(); }), now, now >= roundAt()});
+    Reading &reading = m_reading.emplace(Reading{visit, {m_clock, visit}, now, now >= roundAt()});
     const QString proxy = proxyNameOf(file);
     const auto isGone = [&](const auto &each) {
         return each.first != proxy && std::ranges::count(file.nodes, each.first, &Node::name) == 0;
@@ -334,12 +334,12 @@ void LogTails::fetch()
     // What was read a moment ago may already tell the cause.
     for (const auto &[name, log] : m_nodes) {
         if (m_isJudgedAnew && isFresh(name))
-            reading.fetch->results[name] = LogFact::Status::Read;
+            reading.fetch.results[name] = LogFact::Status::Read;
     }
     m_isJudgedAnew = false;
-    if (file.hasProxy() && isDue(proxy) && m_options.agreements &&
-        (reading.wanted.contains(proxy) || (reading.isRound && now >= m_nodes[proxy].host.until)) &&
-        reading.fetch->askProxy(m_watch.hosts(), *state, agreedCommands(*m_options.agreements))) {
+    if (file.hasProxy() && isDue(proxy) && m_runner.isAgreed() &&
+        (reading.wanted.contains(proxy) || (reading.isRound && !m_runner.isRefused(*this, proxy))) &&
+        reading.fetch.askProxy(m_watch.hosts(), *state, m_runner.isAgreed())) {
         reading.byHost.append(proxy);
         m_nodes[proxy].askedAt = now;
     }
@@ -356,39 +356,30 @@ void LogTails::fetch()
                 ask(node, false);
         }
         m_turn += std::ssize(file.nodes) < MostHostsAtOnce ? 1 : MostHostsAtOnce - 1;
-    } else if (reading.fetch->results.empty() && !lacksIndex()) {
-        m_reading.reset();
-        plan();
+    } else if (reading.fetch.results.empty() && !lacksIndex()) {
+        return m_reading.reset();
     }
+    visit.then([this] { judge(); });
 }
 
 bool LogTails::askApiInstead()
 {
     Reading &reading = *m_reading;
-    if (!(m_wasAskedForAll || m_wasAskedForAlarms) || !reading.byApi.isEmpty() || m_clock.now() < m_apiAt)
+    if (!(m_wasAskedForAll || m_once == Scope::Alarms) || !reading.byApi.isEmpty() || m_clock.now() < m_apiAt)
         return false;
-    for (const ClusterStatePtr state = reading.source->state(); const TargetStatePtr &node : state->targets) {
+    for (const ClusterStatePtr state = reading.visit.source->state(); const TargetStatePtr &node : state->targets) {
         const QString &name = node->settings.name;
-        if (!reading.wanted.contains(name) || !reading.fetch->sshFaults.contains(name) ||
-            reading.fetch->results[name] != LogFact::Status::Failed)
+        if (!reading.wanted.contains(name) || !reading.fetch.sshFaults.contains(name) ||
+            reading.fetch.results[name] != LogFact::Status::Failed)
             continue;
-        if (const std::optional<std::size_t> offer = apiOfferFor(*node, *reading.source)) {
+        if (const std::optional<std::size_t> offer = apiOfferFor(*node, *reading.visit.source)) {
             m_apiAt = m_clock.now() + ApiPause;
             reading.byApi.append(name);
-            reading.fetch->askApi(*reading.source, *offer, reading.lines = ManyLines);
+            reading.fetch.askApi(*offer, reading.lines = ManyLines);
             return true;
         }
     }
     return false;
-}
-
-void LogTails::pace(Backoff &backoff, LogFact::Status status) const
-{
-    backoff.failures = status == LogFact::Status::Read ? 0 : std::min(backoff.failures + 1, 4);
-    // sudo may mail each refusal to root.
-    const Milliseconds pause =
-        std::max<Milliseconds>(m_watch.file().rules->logInterval, &backoff == &m_api ? 0s : 5min);
-    backoff.until = m_clock.now() + pause * ((1 << backoff.failures) - 1);
 }
 
 /// The judge gets the same lines again, so that it sees a fault whole.
@@ -432,24 +423,26 @@ void LogTails::dropOldest()
 
 void LogTails::judge()
 {
-    if (askApiInstead())
-        return;
     Reading &reading = *m_reading;
-    std::map<QString, LogFact::Status> &results = reading.fetch->results;
+    if (askApiInstead())
+        return reading.visit.then([this] { judge(); });
+    std::map<QString, LogFact::Status> &results = reading.fetch.results;
     const ClusterFile &file = m_watch.file();
     for (const QString &name : std::as_const(reading.byHost)) {
-        if (file.kubernetes || reading.fetch->reached.contains(name))
-            pace(m_nodes[name].host, results[name]);
+        if (file.kubernetes || reading.fetch.reached.contains(name))
+            m_runner.noteRefusal(*this, name,
+                                 pauseAfter(results[name], m_nodes[name].failures,
+                                            std::max<Milliseconds>(file.rules->logInterval, 5min)));
         else
             m_nodes[name].apiUntil = m_clock.now() + std::max<Milliseconds>(2 * file.rules->logInterval, 5min);
     }
     if (!reading.byApi.isEmpty()) {
         const LogFact::Status status = results[reading.byApi.front()];
-        pace(m_api, status);
-        if (m_api.failures > 0 && reading.wanted.contains(reading.byApi.front()))
-            m_apiAt = m_clock.now() + ApiPause * (1 << m_api.failures);
+        m_apiRoundAt = m_clock.now() + pauseAfter(status, m_apiFailures, file.rules->logInterval);
+        if (m_apiFailures > 0 && reading.wanted.contains(reading.byApi.front()))
+            m_apiAt = m_clock.now() + ApiPause * (1 << m_apiFailures);
         for (const QString &name : std::as_const(reading.byApi)) {
-            if (m_api.failures > 0)
+            if (m_apiFailures > 0)
                 results.try_emplace(name, status);
             // A node that is cut off from the others, or too old, has to be asked itself.
             if (!results.contains(name) && reading.wanted.contains(name))
@@ -457,7 +450,7 @@ void LogTails::judge()
         }
     }
     const bool wasBusy = reading.byApi.isEmpty() ? m_isBusy : std::exchange(m_isBusy, false);
-    for (const LogTail &tail : std::exchange(reading.fetch->tails, {})) {
+    for (const LogTail &tail : std::exchange(reading.fetch.tails, {})) {
         if (tail.name == u"api" && m_nodes[tail.node].awaitsApi)
             m_wanted.removeAll(tail.node);
         keep(tail, wasBusy);
@@ -474,12 +467,12 @@ void LogTails::judge()
             (results.contains(name) || log.askedAt > m_clock.now() - 3 * LeastPause))
             whole.append(name);
     }
-    const bool needsFacts = m_options.isOneRound || !m_trouble.sick.isEmpty() || !m_work.isEmpty();
+    const bool isForAlarms = m_once == Scope::Alarms;
+    reading.visit.hold();
     m_judging = runInBackground<Judged>(
-        [tails, whole, needsFacts, redaction = reading.source->redaction(), excuses = m_excuses,
-         alarms = reading.isRound || m_wasAskedForAlarms ? std::optional(m_alarms) : std::nullopt,
-         state = m_watch.state(), lookBack = m_wasAskedForAlarms ? AlarmsLookBack : 0ms,
-         now = m_clock.utc().toMSecsSinceEpoch()] {
+        [tails, whole, needsFacts = needsFacts(), redaction = reading.visit.source->redaction(), excuses = m_excuses,
+         alarms = reading.isRound || isForAlarms ? std::optional(m_alarms) : std::nullopt, state = m_watch.state(),
+         lookBack = isForAlarms ? AlarmsLookBack : 0ms, now = m_clock.utc().toMSecsSinceEpoch()] {
             Judged judged{.index = indexOfTails(tails, redaction), .hasFacts = needsFacts, .alarms = alarms};
             const LogIndex index = onOurClock(*judged.index, tails, *state);
             judged.errors = countedErrors(index, now);
@@ -495,24 +488,24 @@ void LogTails::judge()
 
 void LogTails::take(Judged &&judged)
 {
-    const Reading reading = *std::exchange(m_reading, std::nullopt);
-    std::map<QString, LogFact::Status> &results = reading.fetch->results;
-    for (const QString &node : m_options.isOneRound ? std::exchange(m_wanted, {}) : QStringList())
+    Reading reading = *std::move(m_reading);
+    m_reading.reset();
+    std::map<QString, LogFact::Status> &results = reading.fetch.results;
+    for (const QString &node : m_once ? std::exchange(m_wanted, {}) : QStringList())
         m_results[node] = results.try_emplace(node, LogFact::Status::Failed).first->second;
-    const bool needsFacts = m_options.isOneRound || !m_trouble.sick.isEmpty() || !m_work.isEmpty();
     std::map<QString, LogFact> told;
     for (const auto &[node, status] : results) {
         m_refused.remove(node);
         m_sshFaults.remove(node);
         // A round that fails takes away nothing that was found before.
-        if (!needsFacts || !judged.hasFacts || (!reading.wanted.contains(node) && status != LogFact::Status::Read))
+        if (!needsFacts() || !judged.hasFacts || (!reading.wanted.contains(node) && status != LogFact::Status::Read))
             continue;
         LogFact &fact = told[node] = status == LogFact::Status::Read ? judged.facts[node] : LogFact();
         fact.status = status;
-        fact.isReported = m_options.isOneRound && m_wasAskedForAll;
+        fact.isReported = m_once == Scope::AllErrors;
     }
-    m_refused.insert(reading.fetch->refused);
-    m_sshFaults.insert(reading.fetch->sshFaults);
+    m_refused.insert(reading.fetch.refused);
+    m_sshFaults.insert(reading.fetch.sshFaults);
     if (const auto proxy = results.find(proxyNameOf(m_watch.file())); proxy != results.end())
         m_proxyErrors = proxy->second == LogFact::Status::Read ? std::optional(judged.proxyErrors) : std::nullopt;
     if (reading.wanted.size() > reading.wanted.count(proxyNameOf(m_watch.file()))) {
@@ -530,30 +523,28 @@ void LogTails::take(Judged &&judged)
     m_errors = judged.errors;
     m_index = m_wasAskedForAll ? std::move(judged.index) : nullptr;
     m_readAt = results.empty() && m_readAt.isValid() ? m_readAt : m_clock.utc();
+    reading.visit.release();
     tell(told);
-    plan();
-    Q_EMIT looked();
     Q_EMIT changed();
 }
 
 /// Also what has not changed, because a replay may begin anywhere.
 void LogTails::tell(const std::map<QString, LogFact> &facts)
 {
-    std::map<QString, QJsonObject> topics;
+    std::vector<std::pair<QString, Fact>> told;
     for (const auto &[name, status] : m_results) {
-        QJsonObject &topic = topics[name] = hasAlarms() ? m_alarms.of(name) : QJsonObject();
-        if (m_errors.contains(name))
-            topic.insert(u"errors", m_errors.value(name));
-        if (!hasRounds() || status == LogFact::Status::NoAccess)
-            continue;
-        QJsonArray files;
-        for (const auto &[file, tail] : m_nodes[name].kept)
-            files.append(file);
-        topic.insert(u"status", int(status));
-        topic.insert(u"missed", m_nodes[name].hadMissed);
-        topic.insert(u"files", files);
+        LogSurveyFact survey = hasAlarms() ? m_alarms.of(name) : LogSurveyFact();
+        survey.errors = m_errors.value(name);
+        if (hasRounds() && status != LogFact::Status::NoAccess) {
+            survey.status = status;
+            survey.hasMissed = m_nodes[name].hadMissed;
+            for (const auto &[file, tail] : m_nodes[name].kept)
+                survey.files.append(file);
+        }
+        told.emplace_back(name, std::move(survey));
     }
-    m_tell(facts, topics);
+    told.insert(told.end(), facts.begin(), facts.end());
+    m_tell(told);
 }
 
 } // namespace rollcall

@@ -6,15 +6,14 @@
 #include "platform/Job.h"
 #include "watch/LogAlarms.h"
 #include "watch/TailFetch.h"
-#include "watch/Watch.h"
-#include "watch/inspection/Inspector.h"
+#include "watch/inspection/ReaderRunner.h"
 
 namespace rollcall {
 
 /// The one reader of a watched cluster's logs. It keeps the end of each, and reads what is new in a round every
 /// `rules.logInterval`. Trouble, a doubt and the Logs page make it read sooner, but so that a sick server is spared.
 /// Nothing waits for it.
-class LogTails final : public Inspector
+class LogTails final : public WatchReader
 {
     Q_OBJECT
 
@@ -22,21 +21,27 @@ public:
     /// Between two requests to the API outside the rounds; doubled after each failure, up to 16 times as long.
     static constexpr Milliseconds ApiPause{60'000};
 
-    /// By target: what its log says of the present trouble, and its topic `logs`. That has the counted `errors`; with
-    /// rounds also the `status` as in LogFact, whether lines were `missed`, its `files`, and what LogAlarms has of it.
-    using Tell = std::function<void(const std::map<QString, LogFact> &, const std::map<QString, QJsonObject> &)>;
-    LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell);
+    /// What a single round wants to know, beside what the logs of sick nodes say of their trouble.
+    enum class Scope {
+        Trouble,
+        Alarms, ///< those that a watch would have by now
+        AllErrors,
+    };
+    /// Each target's LogFact and LogSurveyFact, all for one snapshot.
+    using Tell = std::function<void(const std::vector<std::pair<QString, Fact>> &)>;
+    LogTails(ReaderRunner &runner, const Watch::Options &options, Tell tell);
 
     /// Reads the logs of all nodes once, as soon as the pause allows.
     void readAll();
-    /// For a single round: reads them once, and raises the alarms that a watch would have by now.
-    void readForAlarms();
+    /// For a single round, once its probes are done.
+    void readOnce(Scope scope);
+    /// Adds its error log to what readOnce() reads, if that may tell more.
+    void addProxyToRound();
     /// Begins the next round half a minute after the last.
     void readSoon();
     /// Unless its error log is younger than that.
     void readProxy(Milliseconds age);
     bool awaitsProxy() const;
-    bool lookOnce() override;
     void setFollowing(bool isFollowing);
     /// All that is kept; null before the first changed() that follows readAll().
     const LogIndexPtr &index() const { return m_index; }
@@ -54,11 +59,6 @@ Q_SIGNALS:
     void changed();
 
 private:
-    struct Backoff
-    {
-        int failures = 0;
-        TimePoint until = TimePoint::min(); ///< of the rounds
-    };
     struct NodeLog
     {
         std::map<QString, LogTail> kept; ///< by name
@@ -66,14 +66,14 @@ private:
         bool hadMissed = false;          ///< before it
         bool awaitsApi = false;
         TimePoint askedAt = TimePoint::min();
-        Backoff host;
+        int failures = 0;                      ///< of its host, in a row
         TimePoint apiUntil = TimePoint::min(); ///< after a failed login, the API stands in if it can
     };
     /// One fetch, until its tails are judged.
     struct Reading
     {
-        std::unique_ptr<BundleSource> source;
-        std::unique_ptr<TailFetch> fetch;
+        Visit &visit;
+        TailFetch fetch;
         TimePoint at;
         bool isRound = false;
         QStringList wanted = {}, byHost = {}, byApi = {}; ///< the first of `byApi` was asked
@@ -81,9 +81,12 @@ private:
     };
     struct Judged;
 
+    std::vector<Request> wanted(const ClusterState &state) override;
+    void read(const QString &, Visit &visit) override;
     QStringList allNodes() const;
+    bool needsFacts() const { return m_once || !m_trouble.sick.isEmpty() || !m_work.isEmpty(); }
     bool hasRounds() const;
-    bool hasAlarms() const { return m_wasAskedForAlarms || hasRounds(); }
+    bool hasAlarms() const { return m_once == Scope::Alarms || hasRounds(); }
     bool lacksIndex() const;
     /// Whether its log was read so lately that it is not fetched again.
     bool isFresh(const QString &node) const;
@@ -91,31 +94,26 @@ private:
     void follow();
     void noticeTrouble(const ClusterState &state);
     void want(const QStringList &nodes);
-    void plan();
-    void fetch();
     void ask(const TargetState &node, bool isWanted);
     /// Prolongs the fetch where ssh failed: a login must not take away what the API gave without it.
     bool askApiInstead();
-    void pace(Backoff &backoff, LogFact::Status status) const;
     void keep(const LogTail &tail, bool wasBusy);
     void dropOldest();
     void judge();
     void take(Judged &&judged);
     void tell(const std::map<QString, LogFact> &facts);
 
-    Watch &m_watch;
-    Clock &m_clock;
-    Watch::Options m_options;
+    bool m_readsByItself;
+    bool m_isBuiltIn;
     Tell m_tell;
     std::optional<Reading> m_reading;
-    std::unique_ptr<Timer> m_timer;
+    std::optional<Scope> m_once;
     QStringList m_wanted;
     LogFocus m_trouble;       ///< that was last read for
     QString m_work;           ///< likewise
     bool m_mayRepeat = false; ///< a cause may take a while to show
     bool m_isFollowing = false;
     bool m_wasAskedForAll = false;
-    bool m_wasAskedForAlarms = false;
     bool m_isInDoubt = false;
     bool m_wasFelt = false;
     bool m_isJudgedAnew = false; ///< the kept lines are due to be judged for new trouble
@@ -123,8 +121,9 @@ private:
     std::size_t m_turn = 0;
     std::optional<TimePoint> m_lastRound;
     TimePoint m_repeatAt = TimePoint::max();
-    TimePoint m_apiAt = TimePoint::min(); ///< the earliest next request outside the rounds
-    Backoff m_api;
+    TimePoint m_apiAt = TimePoint::min();      ///< the earliest next request outside the rounds
+    TimePoint m_apiRoundAt = TimePoint::min(); ///< and in them
+    int m_apiFailures = 0;
     std::map<QString, NodeLog> m_nodes;
     LogExcuses m_excuses;
     LogAlarms m_alarms;

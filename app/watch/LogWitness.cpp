@@ -89,17 +89,10 @@ std::vector<LoggedAttempt> attemptsIn(const LogIndex &index, qint64 now)
     return attempts;
 }
 
-QJsonArray outcomesOf(const LogIndex &index, const std::vector<LoggedAttempt> &attempts, qint64 after,
-                      QHash<QString, qint64> &told)
+std::vector<LoggedOutcome> outcomesOf(const LogIndex &index, const std::vector<LoggedAttempt> &attempts, qint64 after,
+                                      QHash<QString, qint64> &told)
 {
-    struct Run
-    {
-        const Activity *activity;
-        qint64 from;
-        qint64 to = 0;
-        qint64 failed = 0;
-    };
-    std::vector<Run> runs;
+    std::vector<LoggedOutcome> runs;
     QHash<const Activity *, std::size_t> open;
     for (const LoggedAttempt &each : attempts) {
         const qint64 at = index[each.row].at;
@@ -109,19 +102,15 @@ QJsonArray outcomesOf(const LogIndex &index, const std::vector<LoggedAttempt> &a
                                                              (runs[*last].failed == 0) != each.hasWorked ||
                                                              at - runs[*last].to >= logtime::Minute) {
             open[each.activity] = runs.size();
-            runs.push_back({each.activity, at});
+            runs.push_back({each.activity->id, at});
         }
         runs[open[each.activity]].to = at;
         runs[open[each.activity]].failed += each.hasWorked ? 0 : 1;
     }
-    std::ranges::stable_sort(runs, {}, &Run::to);
-    QJsonArray outcomes;
-    for (const Run &run : runs) {
-        told[run.activity->id] = run.to;
-        outcomes.append(QJsonObject{
-            {u"activity"_s, run.activity->id}, {u"from"_s, run.from}, {u"to"_s, run.to}, {u"failed"_s, run.failed}});
-    }
-    return outcomes;
+    std::ranges::stable_sort(runs, {}, &LoggedOutcome::to);
+    for (const LoggedOutcome &run : runs)
+        told[run.activity] = run.to;
+    return runs;
 }
 
 } // namespace rollcall

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/ReadFacts.h"
 #include "logs/LogIndex.h"
 
 #include <QHash>
-#include <QJsonArray>
 #include <QJsonObject>
 
 namespace rollcall {
@@ -33,7 +33,7 @@ bool isOfOneRequest(Code code, const QJsonObject &evidence);
 const Activity *failedActivity(const LogIndex &index, const LogEntry &entry);
 /// `activity`, `from`, `to`, and how many attempts `failed`. Leaves out those up to `after` and to their activity's
 /// time in `told`, which moves on.
-QJsonArray outcomesOf(const LogIndex &index, const std::vector<LoggedAttempt> &attempts, qint64 after,
-                      QHash<QString, qint64> &told);
+std::vector<LoggedOutcome> outcomesOf(const LogIndex &index, const std::vector<LoggedAttempt> &attempts, qint64 after,
+                                      QHash<QString, qint64> &told);
 
 } // namespace rollcall

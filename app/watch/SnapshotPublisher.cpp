@@ -4,7 +4,6 @@
 
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/SharedWork.h"
-#include "health/state/FileSettings.h"
 #include "health/state/Judgement.h"
 #include "incidents/IncidentTracker.h"
 #include "watch/TimeSlice.h"
@@ -233,7 +232,7 @@ void SnapshotPublisher::publish(ClusterStatePtr state)
         tracker.take(*m_state);
     tracker.attachTo(*m_state);
     if (const QJsonObject known = tracker.takeRecollection(m_state->utc); !known.isEmpty() && m_targets.size() > 0)
-        tell(TargetId{0}, RecalledTopic, InspectionFact{RecalledTopic, known});
+        tell(TargetId{0}, QStringLiteral("recalled"), RecalledFact{known});
 }
 
 /// Sends the goroutine histories every ten minutes, and with the next snapshot after stored values were added. So a
@@ -277,39 +276,29 @@ void SnapshotPublisher::tell(TargetId target, const QString &probe, Fact fact)
         m_options.history->observed(observation, m_clock.utc(), settings.name);
 }
 
-void SnapshotPublisher::tellInspection(const QString &target, const InspectionFact &fact)
+void SnapshotPublisher::tellRead(const std::vector<std::pair<QString, Fact>> &facts)
 {
-    betweenSnapshots([this, target, fact] {
+    if (facts.empty())
+        return;
+    betweenSnapshots([this, byName = std::multimap<QString, Fact>(facts.begin(), facts.end())] {
         for (std::size_t i = 0; i < m_targets.size(); ++i) {
-            if (m_targets[i].settings.name == target)
-                tell(TargetId{int(i)}, QStringLiteral("inspection"), fact);
+            for (auto [each, end] = byName.equal_range(m_targets[i].settings.name); each != end; ++each) {
+                const bool isLog = std::holds_alternative<LogFact>(each->second);
+                tell(TargetId{int(i)}, isLog ? QStringLiteral("logs") : QStringLiteral("inspection"), each->second);
+            }
         }
         // Before every target has answered, the rules would find member lists that seem to differ.
-        if (m_options.isOneRound && fact.topic != SettingsTopic &&
-            (fact.topic != AccessTopic || !m_state->isFirstSweep))
+        if (m_isRoundOver)
             publish(stateAtOnce());
         else
             requestSnapshot();
     });
 }
 
-void SnapshotPublisher::tellLogs(const std::map<QString, LogFact> &byNode, const std::map<QString, QJsonObject> &topics)
+void SnapshotPublisher::endRound()
 {
-    if (byNode.empty() && topics.empty())
-        return;
-    betweenSnapshots([this, byNode, topics] {
-        for (std::size_t i = 0; i < m_targets.size(); ++i) {
-            if (const auto topic = topics.find(m_targets[i].settings.name); topic != topics.end())
-                tell(TargetId{int(i)}, QStringLiteral("inspection"),
-                     InspectionFact{QStringLiteral("logs"), topic->second});
-            if (const auto fact = byNode.find(m_targets[i].settings.name); fact != byNode.end())
-                tell(TargetId{int(i)}, QStringLiteral("logs"), fact->second);
-        }
-        if (m_options.isOneRound)
-            publish(stateAtOnce());
-        else
-            requestSnapshot();
-    });
+    m_isRoundOver = true;
+    publish(stateAtOnce());
 }
 
 /// Reports missing secrets as an observation without a request, so that the rules see them and a

@@ -52,9 +52,10 @@ public:
     /// Adds a fact that no request yielded, for the rules and for the recording. Only between snapshots.
     void tell(TargetId target, const QString &probe, Fact fact);
     void tellMissingSecrets(const SecretGate &secrets);
-    /// Does nothing if no target has this name any more.
-    void tellInspection(const QString &target, const InspectionFact &fact);
-    void tellLogs(const std::map<QString, LogFact> &byNode, const std::map<QString, QJsonObject> &topics);
+    /// What a reader has found, by target. Names that no target has any more are ignored.
+    void tellRead(const std::vector<std::pair<QString, Fact>> &facts);
+    /// Publishes the final state of a single round. From then on, each tellRead() publishes another.
+    void endRound();
 
 private:
     /// A snapshot that is being made, which may take several events.
@@ -90,6 +91,7 @@ private:
     qint64 m_pastsTold = -1; ///< number of the last ten-minute slot for which the history got the goroutine histories
     PlannedWork m_work;
     std::vector<PlannedWork::Work> m_podWorks;
+    bool m_isRoundOver = false;
     bool m_hasOwnWork = false; ///< told by expect(): other processes are not asked
     std::optional<TimePoint> m_workReadAt;
 };

@@ -167,24 +167,6 @@ std::vector<LogTail> proxyTailsIn(const QString &proxy, const QByteArray &host, 
     return tails;
 }
 
-TailFetch::TailFetch(Clock &clock, Milliseconds timeout, std::function<void()> done)
-    : m_clock(clock), m_timeout(timeout), m_timer(clock.makeTimer([this, done = std::move(done)] {
-          m_exchanges.clear();
-          m_collections.clear();
-          m_open = 0;
-          done();
-      }))
-{
-    expect(0);
-}
-
-void TailFetch::expect(int more)
-{
-    m_open += more;
-    if (more > 0 || m_open == 0)
-        m_timer->startAt(m_clock.now() + (m_open == 0 ? Milliseconds(0) : m_timeout));
-}
-
 /// A longer read of the same log replaces the short one.
 void TailFetch::add(const LogTail &tail)
 {
@@ -218,32 +200,26 @@ bool TailFetch::askProxy(HostAccess &access, const ClusterState &state,
 
 void TailFetch::run(HostAccess &access, const HostMachine &machine, const QStringList &names)
 {
-    HostCollection *collection = m_collections.emplace_back(access.collect(machine, names)).get();
-    const auto output = std::make_shared<QByteArray>();
-    connect(collection, &HostCollection::output, this,
-            [output](const HostCommand &, const QByteArray &chunk) { output->append(chunk); });
-    connect(collection, &HostCollection::ended, this,
-            [this, output, &access, machine](const HostCommand &command, const HostOutcome &outcome) {
-                if (outcome.exitStatus)
-                    reached.insert(machine.node);
-                if (machine.isProxy) {
-                    if (outcome.status != HostOutcome::Status::Ok)
-                        sshFaults.insert(machine.node, outcome.reason);
-                    for (const LogTail &tail :
-                         proxyTailsIn(machine.node, m_publicHost, *output, m_clock.utc().toMSecsSinceEpoch()))
-                        add(tail);
-                    return;
-                }
-                if (command.name == "recent-journal"_L1 && beginsWithinCrash(*output))
-                    run(access, machine, {CrashCommand});
-                // Unlike the journal, Docker fails if it hides something, so this log is empty.
-                if (machine.install.kind == InstallSettings::Kind::Docker && outcome.exitStatus == 0)
-                    results[machine.node] = LogFact::Status::Read;
-                takeOutput(machine.node, command, outcome, std::exchange(*output, {}));
-            });
-    connect(collection, &HostCollection::finished, this, [this] { expect(-1); });
-    expect(1);
-    collection->start();
+    m_visit.run(
+        access.collect(machine, names),
+        [this, &access, machine](const HostCommand &command, const HostOutcome &outcome, const QByteArray &output) {
+            if (outcome.exitStatus)
+                reached.insert(machine.node);
+            if (machine.isProxy) {
+                if (outcome.status != HostOutcome::Status::Ok)
+                    sshFaults.insert(machine.node, outcome.reason);
+                for (const LogTail &tail :
+                     proxyTailsIn(machine.node, m_publicHost, output, m_clock.utc().toMSecsSinceEpoch()))
+                    add(tail);
+                return;
+            }
+            if (command.name == "recent-journal"_L1 && beginsWithinCrash(output))
+                run(access, machine, {CrashCommand});
+            // Unlike the journal, Docker fails if it hides something, so this log is empty.
+            if (machine.install.kind == InstallSettings::Kind::Docker && outcome.exitStatus == 0)
+                results[machine.node] = LogFact::Status::Read;
+            takeOutput(machine.node, command, outcome, output);
+        });
 }
 
 void TailFetch::takeOutput(const QString &node, const HostCommand &command, const HostOutcome &outcome, QByteArray text)
@@ -269,16 +245,16 @@ void TailFetch::takeOutput(const QString &node, const HostCommand &command, cons
         results[node] = LogFact::Status::Forbidden;
 }
 
-void TailFetch::askApi(BundleSource &source, std::size_t offer, int lines)
+void TailFetch::askApi(std::size_t offer, int lines)
 {
     constexpr qsizetype LargestAnswer = 16'000'000;
-    const ClusterStatePtr state = source.state();
-    const QString asked = state->target(source.offers()[offer].target).settings.name;
+    const ClusterStatePtr state = m_visit.source->state();
+    const QString asked = state->target(m_visit.source->offers()[offer].target).settings.name;
     results[asked] = LogFact::Status::Failed;
     BundleSource::Wish wish;
     wish.offer = offer;
     wish.query = u"page=0&logs_per_page=%1"_s.arg(lines);
-    wish.timeout = m_timeout;
+    wish.timeout = m_visit.timeout();
     wish.sink = [this](std::size_t, QByteArrayView piece) { return m_body.append(piece).size() < LargestAnswer; };
     wish.finished = [this, state, asked](std::size_t, HttpResult &&result) {
         if (result.status == 401 || result.status == 403)
@@ -286,10 +262,8 @@ void TailFetch::askApi(BundleSource &source, std::size_t offer, int lines)
         takeListed(*state, asked);
         if (!result.answered() && results[asked] == LogFact::Status::Read)
             results[asked] = LogFact::Status::Failed;
-        expect(-1);
     };
-    expect(1);
-    m_exchanges.push_back(source.ask(std::move(wish)));
+    m_visit.ask(std::move(wish));
 }
 
 void TailFetch::takeBuiltInJournal(const TargetSettings &node)
@@ -299,41 +273,39 @@ void TailFetch::takeBuiltInJournal(const TargetSettings &node)
         add({node.name, u"journal"_s, text.value()});
 }
 
-void TailFetch::askPod(BundleSource &source, const TargetState &pod)
+void TailFetch::askPod(const TargetState &pod)
 {
     const QString node = pod.settings.name;
     results[node] = LogFact::Status::Failed;
-    for (std::size_t i = 0; i < source.offers().size(); ++i) {
-        const CollectOffer &offer = source.offers()[i];
+    for (std::size_t i = 0; i < m_visit.source->offers().size(); ++i) {
+        const CollectOffer &offer = m_visit.source->offers()[i];
         if (offer.target == pod.id && offer.name.startsWith("pod log"_L1))
-            askPodLog(source, i, node, false);
+            askPodLog(i, node, false);
     }
 }
 
-void TailFetch::askPodLog(BundleSource &source, std::size_t offer, const QString &node, bool isLong)
+void TailFetch::askPodLog(std::size_t offer, const QString &node, bool isLong)
 {
     const auto text = std::make_shared<QByteArray>();
     BundleSource::Wish wish;
     wish.offer = offer;
-    wish.query = source.offers()[offer].ways.front().source.section(u'?', 1);
+    wish.query = m_visit.source->offers()[offer].ways.front().source.section(u'?', 1);
     if (!isLong)
         wish.query.replace("=20000"_L1, "=500"_L1);
-    wish.timeout = m_timeout;
+    wish.timeout = m_visit.timeout();
     wish.sink = [text](std::size_t, QByteArrayView piece) { return text->append(piece).size() < 16'000'000; };
-    wish.finished = [this, text, node, offer, isLong, &source](std::size_t, HttpResult &&result) {
+    wish.finished = [this, text, node, offer, isLong](std::size_t, HttpResult &&result) {
         if (result.answered() && result.status == 200) {
             if (text->size() > MostCrashBytes)
                 text->remove(0, text->indexOf('\n', text->size() - MostCrashBytes) + 1);
-            add({node, source.offers()[offer].path.section(u'/', -1), *text});
+            add({node, m_visit.source->offers()[offer].path.section(u'/', -1), *text});
             if (!isLong && beginsWithinCrash(*text))
-                askPodLog(source, offer, node, true);
+                askPodLog(offer, node, true);
         } else if (result.status == 403) {
             results[node] = LogFact::Status::Forbidden;
         }
-        expect(-1);
     };
-    expect(1);
-    m_exchanges.push_back(source.ask(std::move(wish)));
+    m_visit.ask(std::move(wish));
 }
 
 void TailFetch::takeListed(const ClusterState &state, const QString &asked)

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "bundle/collect/BundleSource.h"
-#include "host/HostAccess.h"
 #include "logs/LogIndex.h"
+#include "watch/inspection/Visit.h"
 
 namespace rollcall {
 
@@ -38,23 +37,22 @@ bool beginsWithinCrash(const QByteArray &text);
 /// From the proxy's own time, followed by what `tail` prints of one or several files. `host`: that of the site.
 std::vector<LogTail> proxyTailsIn(const QString &proxy, const QByteArray &host, const QByteArray &output, qint64 now);
 
-/// One round of requests for the ends of logs. Destroying it ends them.
-class TailFetch final : public QObject
+/// Asks for the ends of logs within a visit, which must have a source and must not outlive it.
+class TailFetch
 {
 public:
-    /// `done` runs once, from the event loop, after `timeout` at the latest.
-    TailFetch(Clock &clock, Milliseconds timeout, std::function<void()> done);
+    TailFetch(Clock &clock, Visit &visit) : m_clock(clock), m_visit(visit) {}
 
     void askHost(HostAccess &access, const HostMachine &machine);
     /// For its error logs. False if there are none that may be read.
     bool askProxy(HostAccess &access, const ClusterState &state,
                   const std::function<bool(const HostMachine &, const HostCommand &)> &isAgreed);
     /// A node of a cluster answers with the last lines of all that it reaches.
-    void askApi(BundleSource &source, std::size_t offer, int lines);
+    void askApi(std::size_t offer, int lines);
     /// The built-in cluster has no ssh, and keeps its journals beside its token.
     void takeBuiltInJournal(const TargetSettings &node);
     /// The container's output, and that of the one before it.
-    void askPod(BundleSource &source, const TargetState &pod);
+    void askPod(const TargetState &pod);
 
     std::vector<LogTail> tails;
     std::map<QString, LogFact::Status> results; ///< by node
@@ -63,21 +61,16 @@ public:
     QSet<QString> reached;                      ///< the nodes on which a command ran to its end
 
 private:
-    void expect(int more);
     void run(HostAccess &access, const HostMachine &machine, const QStringList &names);
     void takeOutput(const QString &node, const HostCommand &command, const HostOutcome &outcome, QByteArray text);
-    void askPodLog(BundleSource &source, std::size_t offer, const QString &node, bool isLong);
+    void askPodLog(std::size_t offer, const QString &node, bool isLong);
     void add(const LogTail &tail);
     void takeListed(const ClusterState &state, const QString &asked);
 
     Clock &m_clock;
-    Milliseconds m_timeout;
-    std::unique_ptr<Timer> m_timer;
-    int m_open = 0;
+    Visit &m_visit;
     QByteArray m_body;
     QByteArray m_publicHost;
-    std::vector<std::unique_ptr<BundleSource::Exchange>> m_exchanges;
-    std::vector<std::unique_ptr<HostCollection>> m_collections;
 };
 
 } // namespace rollcall

@@ -52,13 +52,9 @@ const Secret *TargetSet::newSession(const ProbeSpec &spec)
     return &*known;
 }
 
-bool WatchedTarget::takesPartInCanary(const TargetFacts &facts, TimePoint now, bool isOneRound) const
+bool WatchedTarget::acceptsCanary(const TargetFacts &facts, TimePoint now) const
 {
     if (now < limitedUntil)
-        return false;
-    // A single round does not wait for the first answers; a node that does not respond to the canary is then left out.
-    const bool isUnasked = isOneRound && facts.reachability.kind == Reachability::Kind::Unknown;
-    if (!facts.reachability.isLive() && !isUnasked)
         return false;
     const auto isServing = [](const Boxed<Known<HealthFact>> &health) {
         const HealthFact *fact = current(health);

@@ -32,7 +32,8 @@ struct WatchedTarget
     }
     /// Its index in `specs`, or -1.
     int placeOf(const ProbeSpecPtr &spec) const;
-    bool takesPartInCanary(const TargetFacts &facts, TimePoint now, bool isOneRound) const;
+    /// Whether it neither limits our requests, nor is starting or stopping.
+    bool acceptsCanary(const TargetFacts &facts, TimePoint now) const;
 };
 
 /// The same TCP probe, over a connection that outlives it.

@@ -7,9 +7,10 @@
 #include "watch/WatchBundleSource.h"
 #include "watch/WatchPrivate.h"
 #include "watch/access/AccessLogReader.h"
-#include "watch/inspection/GoroutineInspector.h"
-#include "watch/inspection/HostInspector.h"
-#include "watch/inspection/ProxyInspector.h"
+#include "watch/inspection/GoroutineReader.h"
+#include "watch/inspection/MachineReader.h"
+#include "watch/inspection/ProxyReader.h"
+#include "watch/inspection/SettingsReader.h"
 
 namespace rollcall {
 
@@ -17,27 +18,51 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
              QObject *parent)
     : QObject(parent),
       d(std::make_unique<Private>(*this, std::move(file), clock, http, secrets, options)),
-      m_logs(std::make_unique<LogTails>(*this, clock, options,
-                                        std::bind_front(&SnapshotPublisher::tellLogs, &d->m_snapshots)))
+      m_readers(std::make_unique<ReaderRunner>(*this, clock, options, [this](const QString &target, const Fact &fact) {
+          d->m_snapshots.tellRead({{target, fact}});
+      }))
 {
-    const auto tell = std::bind_front(&SnapshotPublisher::tellInspection, &d->m_snapshots);
-    const bool inspectsByItself = options.readsLogs && !options.isOneRound;
-    new GoroutineInspector(*this, clock, inspectsByItself, tell);
-    new AccessLogReader(*this, clock, options, tell);
-    auto *proxy = new ProxyInspector(*this, clock, options, tell);
-    if (inspectsByItself) {
-        connect(this, &Watch::stateChanged, proxy, [this, proxy] {
-            if (d->m_phase == Private::Phase::Asking && d->m_followUps->lookIfInDoubt(*state())) {
-                d->m_canary.runNow();
-                m_logs->readSoon();
-                if (!doubtsOf(*state()).empty())
-                    proxy->noteDoubt();
-            }
-        });
-    }
-    new HostInspector(*this, clock, options, tell, [this](TargetId target) -> const TargetFacts & {
-        return *d->m_snapshots.builder().facts()[target.index()];
+    addReaders(options);
+    connect(this, &Watch::begun, m_readers.get(), [this] {
+        for (WatchReader *reader : std::initializer_list<WatchReader *>{m_settingsFiles, m_accessLog}) {
+            if (reader)
+                m_readers->readNow(*reader);
+        }
     });
+}
+
+void Watch::addReaders(const Options &options)
+{
+    m_logs = &m_readers->add<LogTails>(options, std::bind_front(&SnapshotPublisher::tellRead, &d->m_snapshots));
+    const bool isSingle = !m_readers->repeats();
+    connect(m_readers.get(), &ReaderRunner::visitEnded, this, [this, isSingle] {
+        if (isSingle && d->m_phase == Private::Phase::Asking) // its end waits for the settings
+            d->m_inbox.wake();
+    });
+    if (!options.filter)
+        m_settingsFiles = &m_readers->add<SettingsReader>(options.alsoAsked.contains(u"config"));
+    if (!isSingle && !options.readsLogs)
+        return;
+    // Rounds that choose their probes are not about the cluster's health.
+    if (!isSingle || (!options.filter && options.alsoAsked.isEmpty()))
+        m_accessLog = &m_readers->add<AccessLogReader>();
+    m_readers->add<GoroutineReader>();
+    m_readers->add<MachineReader>(
+        [this](TargetId target) -> const TargetFacts & { return *d->m_snapshots.builder().facts()[target.index()]; });
+    ProxyReader *proxy = &m_readers->add<ProxyReader>(*m_logs);
+    connect(this, &Watch::stateChanged, proxy, [this, proxy] {
+        if (d->m_phase == Private::Phase::Asking && d->m_followUps->lookIfInDoubt(*state())) {
+            d->m_canary.runNow();
+            m_logs->readSoon();
+            if (!doubtsOf(*state()).empty())
+                proxy->noteDoubt();
+        }
+    });
+}
+
+bool Watch::awaitsSettings() const
+{
+    return m_settingsFiles && ReaderRunner::isBusy(*m_settingsFiles);
 }
 
 Watch::~Watch() = default;
@@ -72,8 +97,8 @@ void Watch::probeNow(TargetId target)
 {
     if (d->m_phase == Private::Phase::Asking)
         d->m_followUps->probeNow(target);
-    if (!target.isValid())
-        d->m_settingsFiles.refresh();
+    if (!target.isValid() && m_settingsFiles)
+        m_readers->refresh(*m_settingsFiles, std::chrono::seconds(20));
 }
 
 void Watch::testNow()
@@ -86,7 +111,8 @@ void Watch::retryLogins()
 {
     d->m_hosts.retryLogins();
     d->retryLogins();
-    d->m_settingsFiles.readNow();
+    if (m_settingsFiles)
+        m_readers->readNow(*m_settingsFiles);
 }
 
 void Watch::rememberGoroutines(const QString &node, std::span<const GoroutineTracker::Remembered> values)
@@ -127,7 +153,7 @@ const ClusterFile &Watch::file() const
 
 QStringList Watch::problems() const
 {
-    return d->problems();
+    return d->problems() + (m_settingsFiles ? m_settingsFiles->problems() : QStringList());
 }
 
 std::vector<Agreement> Watch::awaitedAgreements() const

@@ -19,10 +19,13 @@
 
 namespace rollcall {
 
+class AccessLogReader;
 class Agreements;
 class BundleSource;
 class LogTails;
 class PrometheusSource;
+class ReaderRunner;
+class SettingsReader;
 class SshAccess;
 
 /// Watches one cluster: connects products, scheduler and evaluator, and signals state changes. Used by the window as
@@ -107,7 +110,10 @@ public:
     IncidentTracker &incidents();
     /// For everything that reads this cluster's hosts. Without `agreements` it runs nothing.
     SshAccess &hosts();
+    ReaderRunner &readers() { return *m_readers; }
     LogTails &logs() { return *m_logs; }
+    /// Null if this watch does not read it.
+    AccessLogReader *accessLog() { return m_accessLog; }
     /// For one troubleshooting bundle. It may outlive the watch; then it cannot ask anything more.
     std::unique_ptr<BundleSource> bundleSource();
     /// See Scheduler; empty unless `recordsLateness` is set.
@@ -118,16 +124,22 @@ Q_SIGNALS:
     void stateChanged();
     /// Secrets and the way to the cluster are there, so probing begins. Repeated after a change of the file.
     void begun();
-    /// Only with isOneRound, which makes no snapshots on the way: there are new lastAnswers().
+    /// Only in a single round, which makes no snapshots on the way: there are new lastAnswers().
     void answered();
-    /// Only with isOneRound: all probes are done and state() is final.
+    /// Only in a single round: all probes are done and state() is final.
     void finished();
 
 private:
     friend class WatchBundleSource;
     struct Private;
+    void addReaders(const Options &options);
+    bool awaitsSettings() const;
+
     std::unique_ptr<Private> d;
-    std::unique_ptr<LogTails> m_logs;
+    std::unique_ptr<ReaderRunner> m_readers;
+    LogTails *m_logs = nullptr;
+    SettingsReader *m_settingsFiles = nullptr; ///< may be null
+    AccessLogReader *m_accessLog = nullptr;
 };
 
 } // namespace rollcall

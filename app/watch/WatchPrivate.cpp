@@ -48,7 +48,6 @@ Watch::Private::Private(Watch &owner, ClusterFile file, Clock &clock, HttpClient
           m_hasWaited = true;
           beginIfReady();
       })),
-      m_endTimer(clock.makeTimer([this] { finish(); })),
       m_sweepTimer(clock.makeTimer([this] { endFirstSweep(); }))
 {
     makeTargets();
@@ -64,16 +63,22 @@ void Watch::Private::start()
     m_startedAt = m_clock.utc();
     m_snapshots.readOngoingWork();
     m_snapshots.publish(m_snapshots.builder().state(moment(), m_options.isOneRound));
-    if (m_options.isOneRound) {
-        m_hardEnd = m_clock.now() + timeForRound(*m_file) + RoundMargin;
-        m_endTimer->startAt(m_hardEnd);
-    }
     readSecrets();
 }
 
 /// Nobody should wait longer for the first result, whatever holds up a target: what is known then counts.
+void Watch::Private::limitFirstSweep()
+{
+    const TimePoint end = m_clock.now() + timeForRound(*m_file) + RoundMargin;
+    m_sweepTimer->startAt(end);
+    if (m_options.isOneRound)
+        m_hardEnd = end;
+}
+
 void Watch::Private::endFirstSweep()
 {
+    if (m_options.isOneRound)
+        return finish();
     if (m_targets.areAllAsked())
         return;
     m_targets.markAllAsked();
@@ -83,8 +88,7 @@ void Watch::Private::endFirstSweep()
 void Watch::Private::readSecrets()
 {
     m_phase = Phase::ReadingSecrets;
-    if (!m_options.isOneRound)
-        m_sweepTimer->startAt(m_clock.now() + timeForRound(*m_file) + RoundMargin);
+    limitFirstSweep();
     if (m_options.agreements && !m_options.isBuiltIn)
         m_refusedPasswords->setFolder(RefusedPasswords::folderFor(*m_file, m_options.agreements->path()));
     m_secrets = std::make_unique<SecretGate>(m_file, m_options.agreements, m_stores, [this] { secretsProgressed(); });
@@ -198,7 +202,6 @@ void Watch::Private::begin()
         });
         m_followUps.emplace(m_clock, m_options, m_targets, m_snapshots, *m_scheduler);
     }
-    m_settingsFiles.readNow();
     makeProbes();
     if (m_options.isOneRound) {
         m_followUps->askFirstRound(true);
@@ -323,8 +326,7 @@ void Watch::Private::followPods()
         m_secrets->goOnFrom(*former);
         m_pods->allow(m_secrets->agreedApiServer());
         if (change.isFirst)
-            (m_options.isOneRound ? m_endTimer : m_sweepTimer)
-                ->startAt(m_hardEnd = m_clock.now() + timeForRound(*m_file) + RoundMargin);
+            limitFirstSweep();
         makeProbes(true);
         m_snapshots.refresh();
     }
@@ -352,17 +354,15 @@ QStringList Watch::Private::problems() const
     if (m_tunnel && m_tunnel->state() == SshTunnel::State::Failed)
         lines.append(u"jumpHost: %1"_s.arg(m_tunnel->failureText()));
     if (const ClusterStatePtr state = m_owner.state(); state->file->hasProxy() && !state->targets.empty()) {
-        if (const QJsonValue why = state->target(state->file->proxyId()).facts.inspected[u"proxy"][u"reason"];
-            why.isString())
-            lines.append(u"ssh.proxy: not everything could be read: "_s + why.toString());
+        if (const QString why = state->target(state->file->proxyId()).facts.proxy.orEmpty().reason; !why.isEmpty())
+            lines.append(u"ssh.proxy: not everything could be read: "_s + why);
     }
     const std::shared_ptr<const ClusterFile> &asked = m_secrets ? m_secrets->askedFile() : m_file;
     if (m_remarksOf != asked) { // cached, because they cover all nodes and are needed for each snapshot
         m_remarks = remarks(*asked);
         m_remarksOf = asked;
     }
-    lines += m_remarks + m_settingsFiles.problems();
-    return lines;
+    return lines + m_remarks;
 }
 
 // --- The end of a single round
@@ -379,7 +379,7 @@ void Watch::Private::maybeFinish()
     m_snapshots.builder().evaluate(m_clock.now(), m_clock.utc(), false);
     takeRechecks();
     askWanted(true); // the rules may have found something to ask for
-    if (m_scheduler->isIdle() && !m_settingsFiles.isBusy())
+    if (m_scheduler->isIdle() && !m_owner.awaitsSettings())
         finish();
 }
 
@@ -388,14 +388,14 @@ void Watch::Private::finish()
     if (m_phase == Phase::Finished)
         return;
     m_phase = Phase::Finished;
-    m_endTimer->stop();
+    m_sweepTimer->stop();
     m_secretTimer->stop();
     if (m_scheduler)
         m_scheduler->pause();
     m_canary.stop();
     if (m_followUps)
         m_followUps->endRound(m_clock.now() >= m_hardEnd);
-    m_snapshots.publish(m_snapshots.stateAtOnce());
+    m_snapshots.endRound();
     const QPointer<Watch> owner(&m_owner);
     Q_EMIT owner->stateChanged();
     if (owner)
@@ -545,8 +545,10 @@ void Watch::Private::startCanary()
         });
     };
     const auto takesPart = [this](TargetId id) {
-        return m_targets[id.index()].takesPartInCanary(*m_snapshots.builder().facts()[id.index()], m_clock.now(),
-                                                       m_options.isOneRound);
+        const TargetFacts &facts = *m_snapshots.builder().facts()[id.index()];
+        // A single round does not wait for the first answers; a node that does not respond to the canary is left out.
+        const bool isUnasked = m_options.isOneRound && facts.reachability.kind == Reachability::Kind::Unknown;
+        return (isUnasked || facts.reachability.isLive()) && m_targets[id.index()].acceptsCanary(facts, m_clock.now());
     };
     m_canary.start(products, {.file = m_file,
                               .clock = m_clock,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "history/prometheus/PrometheusSource.h"
+#include "host/SshAccess.h"
 #include "net/SshTunnel.h"
 #include "probe/PasswordGuard.h"
 #include "probe/Scheduler.h"
@@ -15,7 +16,6 @@
 #include "watch/FollowUpProbes.h"
 #include "watch/PodFollower.h"
 #include "watch/Watch.h"
-#include "watch/inspection/SettingsInspector.h"
 
 namespace rollcall {
 
@@ -62,6 +62,7 @@ private:
     void followPods();
     void startCanary();
     void connectPrometheus();
+    void limitFirstSweep();
     void endFirstSweep();
 
     // Answers
@@ -93,7 +94,7 @@ private:
     Phase m_phase = Phase::NotStarted;
     bool m_isPaused = false;
     QDateTime m_startedAt;
-    TimePoint m_hardEnd;
+    TimePoint m_hardEnd = TimePoint::max(); ///< of a single round
 
     TargetSet m_targets;
     AnswerRedaction m_redaction; ///< must outlive m_inbox, which uses it
@@ -110,18 +111,11 @@ private:
     SshAccess m_hosts{m_clock,
                       m_options.agreements ? agreedCommands(*m_options.agreements) : nullptr,
                       {.program = m_options.sshProgram}};
-    SettingsInspector m_settingsFiles{m_owner,
-                                      m_hosts,
-                                      m_clock,
-                                      m_options,
-                                      std::bind_front(&SnapshotPublisher::tellInspection, &m_snapshots),
-                                      [this] { m_inbox.wake(); }};
     PrometheusSource m_prometheus{m_clock, m_http};
     AnswerInbox m_inbox;
 
     std::unique_ptr<Timer> m_secretTimer;
-    std::unique_ptr<Timer> m_endTimer;
-    std::unique_ptr<Timer> m_sweepTimer;
+    std::unique_ptr<Timer> m_sweepTimer; ///< ends the first sweep, which is all of a single round
 };
 
 } // namespace rollcall

@@ -32,12 +32,13 @@ std::vector<Figure> accessLogFigures()
     test::FakeHttp http(clock, [](const HttpRequest &) { return test::FakeHttp::answer(404, "{}"); });
     Watch watch(file, clock, http, {}, {});
     double counted = 0;
-    AccessLogReader reader(watch, clock, {}, [&counted](const QString &, const InspectionFact &fact) {
-        for (const AccessRound &round : AccessRound::allIn(fact.result[u"counts"].toObject())) {
+    ReaderRunner runner(watch, clock, {.isOneRound = true}, [&counted](const QString &, const Fact &fact) {
+        for (const AccessRound &round : AccessRound::allIn(std::get<AccessFact>(fact).counts)) {
             for (const auto &[way, each] : round.ways)
                 counted += each.attempts.count();
         }
     });
+    AccessLogReader &reader = runner.add<AccessLogReader>();
     std::chrono::duration<double> cost{0};
     double memory = 0;
     int written = 0;
@@ -57,8 +58,8 @@ std::vector<Figure> accessLogFigures()
         }
         log.flush();
         const auto before = processorTime();
-        reader.readNow();
-        for (clock.advance({}); reader.lookOnce();)
+        runner.readNow(reader);
+        for (clock.advance({}); runner.isBusy(); clock.advance({}))
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         cost += processorTime() - before;
         memory = reading == Readings / 2 ? highestMemory() : memory;

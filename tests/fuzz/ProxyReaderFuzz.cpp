@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/inspection/ProxyReader.h"
+#include "watch/inspection/ProxyOutputs.h"
 
 #include "fuzz/Fuzzing.h"
 #include "logs/LogTime.h"
@@ -26,8 +26,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     for (LogTail &tail : tails)
         tail.join({tail.node, tail.name, output + '\n'}, 2000);
     const ProxyErrors errors = proxyErrorsIn(*indexOfTails(tails, {}), u"proxy"_s);
-    const QJsonObject read = readProxy(state, {{u"configuration"_s, output}, {u"state"_s, output}}, errors, now);
-    fuzz::require(!read[u"lastError"].toString().contains(u'"'));
-    fuzz::require(readWay(state, output, output).value(u"reached").toArray().size() <= 1);
+    const ProxyFact read = readProxy(state, {{u"configuration"_s, output}, {u"state"_s, output}}, errors, now);
+    fuzz::require(!read.lastError.contains(u'"'));
+    fuzz::require(readWay(state, output, output).reached.size() <= 1);
     return 0;
 }

@@ -21,14 +21,14 @@ inline QByteArray leakDump(int leaked)
         .toUtf8();
 }
 
-/// TargetFacts::inspected after the watch has read leakDump(600).
-inline QJsonObject leakInspection(const QDateTime &at)
+/// TargetFacts::dump after the watch has read leakDump(600).
+inline DumpSummary leakInspection(const QDateTime &at)
 {
     DumpReader reader;
     reader.take(leakDump(600));
-    QJsonObject summary = dumpSummary(reader.finish(), {});
-    summary.insert(u"at", at.toString(Qt::ISODate));
-    return {{GoroutineTopic, summary}};
+    DumpSummary summary = dumpSummary(reader.finish(), {});
+    summary.at = at;
+    return summary;
 }
 
 } // namespace rollcall::test

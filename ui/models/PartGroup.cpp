@@ -18,7 +18,7 @@ namespace {
 void markAwaited(std::vector<PartGroup> &groups, const ClusterState &state, const Problem &problem)
 {
     const auto [node, dump] = tellingDump(state, problem);
-    const QString place = dump[u"places"][0][u"place"].toString();
+    const QString place = dump.firstPlace().value(u"place").toString();
     for (PartGroup &group : groups) {
         const PartKind &type = *group.parts.front().type;
         if (node.isValid() && group.state < State::Warning &&

@@ -233,24 +233,24 @@ void SetupRow::addAccessLog(const ClusterState &state, const QStringList &declin
     if (!log.enabled || profileOf(file.product).isAnyServer || declined.contains(FormerLogRow) ||
         (log.file.isEmpty() && status <= Status::Trouble))
         return;
-    const QJsonObject topic =
-        file.hasProxy() ? state.target(file.proxyId()).facts.inspected[u"access"].toObject() : QJsonObject();
-    const QString reading = topic[u"status"].toString();
+    using Reading = AccessFact::Status;
+    const AccessFact last = file.hasProxy() ? state.target(file.proxyId()).facts.accessLog.orEmpty() : AccessFact();
+    const Reading reading = last.status;
     text += u'\n';
     if (!file.hasProxy())
         text += tr("The access log needs the proxy's address");
     else if (log.file.isEmpty() && file.ssh.proxy.isEmpty() && file.nodes.size() > 1)
         text += tr("The access log needs a login on the proxy");
-    else if (reading.isEmpty())
+    else if (reading == Reading::Unread)
         text += tr("The access log has not been read yet");
-    else if (reading == u"read")
+    else if (reading == Reading::Read)
         text += tr("The access log is being read");
-    else if (reading == u"not_agreed")
+    else if (reading == Reading::NotAgreed)
         text += tr("The access log needs your consent");
     else
-        text += tr("Access log: %1").arg(accessLogNote(topic, words::wording()));
-    awaitsConsent = reading == u"not_agreed" && !log.file.isEmpty();
-    if (!QStringList{{}, u"read"_s, u"sampled"_s, u"failed"_s}.contains(reading))
+        text += tr("Access log: %1").arg(accessLogNote(last, words::wording()));
+    awaitsConsent = reading == Reading::NotAgreed && !log.file.isEmpty();
+    if (!last.isCounted() && reading != Reading::Unread && reading != Reading::Failed)
         status = Status::Trouble;
 }
 

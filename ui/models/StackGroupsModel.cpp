@@ -38,11 +38,11 @@ StackGroupsModel::StackGroupsModel(QObject *parent)
     : TextTable({tr("Group"), tr("Function"), tr("Goroutines"), tr("Peer"), tr("Growth")}, {Now, Peer, Growth}, parent)
 {}
 
-void StackGroupsModel::setSummary(const QJsonObject &summary)
+void StackGroupsModel::setSummary(const DumpSummary &summary)
 {
-    m_places = summary[u"places"].toArray();
+    m_places = summary.places;
     std::vector<Row> rows;
-    double rest = summary[u"total"].toDouble();
+    double rest = summary.total;
     for (const auto each : std::as_const(m_places)) {
         Row row = rowOfPlace(each.toObject());
         while (std::ranges::count(rows, row.key, &Row::key) > 0) // redaction can make two functions alike

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "stacks/DumpSummary.h"
 #include "ui/models/TextTable.h"
-#include <QJsonArray>
-#include <QJsonObject>
 
 namespace rollcall {
 
@@ -18,7 +17,7 @@ public:
     explicit StackGroupsModel(QObject *parent = nullptr);
 
     /// See StackReadings::summary().
-    void setSummary(const QJsonObject &summary);
+    void setSummary(const DumpSummary &summary);
     /// Innermost function first, safe to display; empty for a row that sums up several groups.
     QStringList stack(int row) const;
 

@@ -4,7 +4,7 @@
 #include "cluster/Roles.h"
 #include "stacks/Places.h"
 #include "ui/models/Words.h"
-#include "watch/inspection/GoroutineInspector.h"
+#include "watch/inspection/GoroutineReader.h"
 #include <QJsonArray>
 
 using namespace Qt::StringLiterals;
@@ -13,19 +13,14 @@ namespace rollcall {
 
 namespace {
 
-QDateTime timeOfDump(const QJsonObject &summary)
-{
-    return QDateTime::fromString(summary[u"at"].toString(), Qt::ISODateWithMs);
-}
-
 /// With more places than the watch keeps, and with their counts in `earlier`.
-QJsonObject longSummaryOf(const StackDump &dump, const StackDump *peer, const QJsonObject &earlier)
+DumpSummary longSummaryOf(const StackDump &dump, const StackDump *peer, const DumpSummary &earlier)
 {
     constexpr qsizetype MostPlaces = 100;
     QJsonObject before;
-    for (const auto each : earlier[u"places"].toArray())
+    for (const auto each : earlier.places)
         before.insert(placeKeyOf(each.toObject()), each.toObject().value(u"waiting"));
-    const bool isComparable = !dump.isPartial && !earlier[u"partial"].toBool();
+    const bool isComparable = !dump.isPartial && !earlier.isPartial;
     QJsonArray places;
     for (const WaitPlace &place : placesOf(dump, {.peer = peer})) {
         QJsonObject json = placeEvidence(dump, place);
@@ -37,7 +32,7 @@ QJsonObject longSummaryOf(const StackDump &dump, const StackDump *peer, const QJ
         if (places.size() == MostPlaces)
             break;
     }
-    return {{u"total"_s, dump.total}, {u"places"_s, places}, {u"partial"_s, dump.isPartial}};
+    return {.total = dump.total, .places = places, .isPartial = dump.isPartial};
 }
 
 } // namespace
@@ -62,12 +57,12 @@ void StackReadings::setCluster(ClusterKey cluster)
     m_readings.clear();
 }
 
-QJsonObject StackReadings::summary(const TargetState &node) const
+DumpSummary StackReadings::summary(const TargetState &node) const
 {
-    const QJsonObject watched = node.facts.inspected[GoroutineTopic].toObject();
+    const DumpSummary &watched = node.facts.dump.orEmpty();
     const auto found = m_readings.find(node.settings.name);
-    const QJsonObject own = found == m_readings.end() || m_shown.isRecorded() ? QJsonObject() : found->second.summary;
-    return own.isEmpty() || (watched.contains(u"places") && timeOfDump(watched) > timeOfDump(own)) ? watched : own;
+    const DumpSummary own = found == m_readings.end() || m_shown.isRecorded() ? DumpSummary() : found->second.summary;
+    return !own.at.isValid() || (!watched.places.isEmpty() && watched.at > own.at) ? watched : own;
 }
 
 QDateTime StackReadings::utcNow() const
@@ -83,10 +78,9 @@ Milliseconds StackReadings::restOfPause(const QString &node) const
         rest = std::chrono::ceil<Milliseconds>(own->second.freeAt - m_live.now());
     const ClusterStatePtr state = m_live.state(m_cluster);
     for (const TargetStatePtr &target : state->targets) {
-        const QJsonObject watched = target->facts.inspected[GoroutineTopic].toObject();
-        if (watched.contains(u"at") && target->settings.name == node)
-            rest = std::max(rest,
-                            GoroutineInspector::Pause - Milliseconds(std::abs(timeOfDump(watched).msecsTo(utcNow()))));
+        const QDateTime &at = target->facts.dump.orEmpty().at;
+        if (at.isValid() && target->settings.name == node)
+            rest = std::max(rest, GoroutineReader::Pause - Milliseconds(std::abs(at.msecsTo(utcNow()))));
     }
     return rest;
 }
@@ -123,14 +117,14 @@ void StackReadings::read(const TargetState &node)
     if (!peer.isEmpty() && restOfPause(peer).count() <= 0)
         asked << peer;
     for (const QString &each : std::as_const(asked))
-        m_readings[each].freeAt = m_live.now() + GoroutineInspector::Pause;
+        m_readings[each].freeAt = m_live.now() + GoroutineReader::Pause;
     const auto done = [this, name, peer, earlier = summary(node)] { conclude(name, peer, earlier); };
     m_fetch = std::make_unique<DumpFetch>(std::move(source), asked, false, state->file->timeout, done);
     if (m_fetch->isDone())
         done();
 }
 
-void StackReadings::conclude(const QString &node, const QString &peer, const QJsonObject &earlier)
+void StackReadings::conclude(const QString &node, const QString &peer, const DumpSummary &earlier)
 {
     auto fetched = std::move(m_fetch->readings);
     m_fetch.reset();
@@ -144,8 +138,8 @@ void StackReadings::conclude(const QString &node, const QString &peer, const QJs
         const bool isCompared = each.first == node && !other.dump.groups.empty() && other.freeAt > m_live.now();
         own.summary =
             longSummaryOf(own.dump, isCompared ? &other.dump : nullptr, each.first == node ? earlier : own.summary);
-        own.summary.insert(u"at", utcNow().toString(Qt::ISODateWithMs));
-        own.summary.insert(u"peer", isCompared ? peer : QString());
+        own.summary.at = utcNow();
+        own.summary.peer = isCompared ? peer : QString();
     }
     const QString &failure = fetched[node].failure;
     if (!m_readings[node].dump.groups.empty())

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "stacks/DumpSummary.h"
 #include "stacks/StackDump.h"
 #include "ui/models/ClusterHandle.h"
-#include <QJsonObject>
 #include <map>
 #include <memory>
 
@@ -23,8 +23,8 @@ public:
     ~StackReadings() override;
 
     void setCluster(ClusterKey cluster);
-    /// The newest one, in the form of dumpSummary() with `at` and `peer`; without `places` if there is none.
-    QJsonObject summary(const TargetState &node) const;
+    /// The newest one; without places if there is none.
+    DumpSummary summary(const TargetState &node) const;
     /// Reads the node and a healthy peer. finished() follows, unless a reading is under way already.
     void read(const TargetState &node);
 
@@ -37,14 +37,14 @@ private:
     {
         TimePoint freeAt = TimePoint::min();
         StackDump dump;
-        QJsonObject summary;
+        DumpSummary summary;
     };
 
     QDateTime utcNow() const;
     /// How long until the node may be asked again; not positive: it may.
     Milliseconds restOfPause(const QString &node) const;
     QString peerOf(const TargetState &node) const;
-    void conclude(const QString &node, const QString &peer, const QJsonObject &earlier);
+    void conclude(const QString &node, const QString &peer, const DumpSummary &earlier);
 
     const OpenClusters &m_shown;
     const OpenClusters &m_live;

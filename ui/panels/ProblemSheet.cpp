@@ -163,9 +163,9 @@ private:
         const auto [node, dump] = tellingDump(m_state, m_problem);
         if (!node.isValid())
             return false;
-        const double total = std::max(1.0, dump[u"total"].toDouble());
+        const double total = std::max(1, dump.total);
         double rest = total;
-        const QList<QJsonObject> places = summedByTitle(dump[u"places"].toArray());
+        const QList<QJsonObject> places = summedByTitle(dump.places);
         for (qsizetype i = 0; i < std::min<qsizetype>(2, places.size()); ++i) {
             const QJsonObject &place = places[i];
             const double count = place[u"waiting"].toDouble();
@@ -185,8 +185,8 @@ private:
                                         .text = ProblemSheet::tr("Everything else"),
                                         .lead = words::count(rest),
                                         .share = rest / total});
-        if (const QDateTime at = QDateTime::fromString(dump[u"at"].toString(), Qt::ISODate); at.isValid())
-            m_sheet.why.front().note = ProblemSheet::tr("stacks read at %1").arg(timeOf(at));
+        if (dump.at.isValid())
+            m_sheet.why.front().note = ProblemSheet::tr("stacks read at %1").arg(timeOf(dump.at));
         if (m_problem.blamed != std::vector{node})
             m_sheet.evidence.insert(m_sheet.evidence.begin(),
                                     {Kind::Note, ProblemSheet::tr("Goroutines of %1").arg(m_phrases.names({node}))});

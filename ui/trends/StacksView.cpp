@@ -100,8 +100,7 @@ void StacksView::makeStack()
 bool StacksView::isOffered(const TargetStatePtr &target)
 {
     const TargetFacts &facts = target->facts;
-    return target->goroutines || (facts.metrics && facts.metrics->value.goroutines) ||
-           facts.inspected.contains(GoroutineTopic);
+    return target->goroutines || (facts.metrics && facts.metrics->value.goroutines) || facts.dump;
 }
 
 TargetStatePtr StacksView::shownNode() const
@@ -111,7 +110,7 @@ TargetStatePtr StacksView::shownNode() const
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     const auto best = std::ranges::max_element(state->targets, {}, [this](const TargetStatePtr &each) {
         return std::tuple(isOffered(each), each->settings.name == m_chosen,
-                          each->facts.inspected[GoroutineTopic][u"places"].isArray());
+                          !each->facts.dump.orEmpty().places.isEmpty());
     });
     return best != state->targets.end() && isOffered(*best) ? *best : nullptr;
 }
@@ -150,19 +149,19 @@ void StacksView::refresh(ClusterKey cluster)
                           : m_clusters.isRecorded()
                               ? tr("No stacks of this node were read at that time.")
                               : tr("Read the stacks to see what this node's goroutines are doing."));
-    if (const QJsonObject summary = node ? m_readings.summary(*node) : QJsonObject(); summary != m_summary)
+    if (const DumpSummary summary = node ? m_readings.summary(*node) : DumpSummary(); summary != m_summary)
         showSummary(summary);
 }
 
-void StacksView::showSummary(const QJsonObject &summary)
+void StacksView::showSummary(const DumpSummary &summary)
 {
     m_summary = summary;
     m_model.setSummary(summary);
     const bool isRead = m_model.rowCount() > 0;
-    QStringList caption{words::moment(QDateTime::fromString(summary[u"at"].toString(), Qt::ISODateWithMs))};
-    if (const QString peer = summary[u"peer"].toString(); !peer.isEmpty())
-        caption << tr("peer: %1").arg(Wording::plain(peer, 60));
-    if (summary[u"partial"].toBool())
+    QStringList caption{words::moment(summary.at)};
+    if (!summary.peer.isEmpty())
+        caption << tr("peer: %1").arg(Wording::plain(summary.peer, 60));
+    if (summary.isPartial)
         caption << tr("incomplete");
     m_groups->setCaption(isRead ? caption.join(u" · ") : QString());
     m_read->setText(isRead ? tr("Read Again") : tr("Read Stacks"));

@@ -40,7 +40,7 @@ private:
     void makeGroups();
     void makeStack();
     TargetStatePtr shownNode() const;
-    void showSummary(const QJsonObject &summary);
+    void showSummary(const DumpSummary &summary);
     void showStack();
     void read();
 
@@ -51,7 +51,7 @@ private:
     StackGroupsModel m_model;
     QStringList m_names; ///< of the nodes that are offered
     QString m_chosen;
-    std::optional<QJsonObject> m_summary; ///< as shown
+    std::optional<DumpSummary> m_summary; ///< as shown
 
     QBoxLayout *m_layout = nullptr;
     Card *m_groups = nullptr;

@@ -130,26 +130,25 @@ void checkStatements(Examination &exam)
 {
     constexpr double RecentSeconds = 60;
     constexpr std::size_t MostStatements = 3;
-    std::vector<std::pair<QString, QJsonValue>> statements;
+    std::vector<std::pair<QString, StatementsFact::Statement>> statements;
     for (const TargetStatePtr &server : databasesOf(exam.state)) {
         const DatabaseFact *status = statusOf(server->facts);
-        const QJsonValue seen = server->facts.inspected[u"database"];
-        if (!status || std::abs(status->now - seen[u"at"].toDouble()) > RecentSeconds)
+        const StatementsFact &seen = server->facts.statements.orEmpty();
+        if (!status || std::abs(status->now - seen.at) > RecentSeconds)
             continue;
-        for (const QJsonValue row : seen[u"statements"].toArray())
+        for (const StatementsFact::Statement &row : seen.statements)
             statements.emplace_back(server->settings.name, row);
     }
-    std::ranges::stable_sort(statements, std::greater(),
-                             [](const auto &each) { return each.second[u"count"].toDouble(); });
+    std::ranges::stable_sort(statements, std::greater(), [](const auto &each) { return each.second.sessions; });
     statements.resize(std::min(statements.size(), MostStatements));
     for (const auto &[server, row] : statements) {
-        exam.found(QT_TRANSLATE_NOOP(
-                       "Wording", "a statement on {node} ran for at least {duration} (sessions: {count}): {statement}"),
-                   {{"node", server},
-                    {"duration", exam.phrases.duration(
-                                     Milliseconds(qint64(std::clamp(row[u"seconds"].toDouble(), 0.0, 1e11) * 1000)))},
-                    {"count", exam.phrases.figure(row[u"count"].toDouble())},
-                    {"statement", Wording::plain(row[u"text"].toString(), 280)}});
+        exam.found(
+            QT_TRANSLATE_NOOP("Wording",
+                              "a statement on {node} ran for at least {duration} (sessions: {count}): {statement}"),
+            {{"node", server},
+             {"duration", exam.phrases.duration(Milliseconds(qint64(std::clamp(row.seconds, 0.0, 1e11) * 1000)))},
+             {"count", exam.phrases.figure(row.sessions)},
+             {"statement", Wording::plain(row.text, 280)}});
     }
 }
 

@@ -32,7 +32,7 @@ std::vector<const TargetState *> comparedNodes(const ClusterState &state, const 
     std::vector<const TargetState *> nodes;
     for (const TargetStatePtr &target : state.targets) {
         const auto &config = target->facts.config;
-        if (((config && config->isCurrent) || FileSettings::of(target->facts).isRead) &&
+        if (((config && config->isCurrent) || target->facts.settingsFile.orEmpty().isRead) &&
             names.contains(target->settings.name))
             nodes.push_back(target.get());
     }
@@ -53,7 +53,7 @@ std::vector<DifferentSetting::Side> sidesOf(const QString &key, const std::vecto
         return {};
     std::map<std::optional<QString>, std::vector<TargetId>> byValue;
     for (const TargetState *node : nodes) {
-        if (const FileSettings file = FileSettings::of(node->facts); file.isRead) {
+        if (const FileSettings &file = node->facts.settingsFile.orEmpty(); file.isRead) {
             const std::optional<QJsonValue> set = file.value(key);
             const QString text = Wording::plain(set.value_or(QJsonValue()).toVariant().toString(), 200);
             if (text.startsWith(u'«'))

@@ -67,14 +67,14 @@ QString noDumpSentence(const Phrases &phrases, const std::vector<TargetId> &node
 
 } // namespace
 
-std::pair<TargetId, QJsonObject> tellingDump(const ClusterState &state, const Problem &problem)
+std::pair<TargetId, DumpSummary> tellingDump(const ClusterState &state, const Problem &problem)
 {
     for (const TargetId node : nodesWithDumps(problem)) {
         if (node.index() >= state.targets.size())
             continue;
-        const QJsonValue dump = state.target(node).facts.inspected[GoroutineTopic];
-        if (dump[u"places"][0][u"excess"].toBool())
-            return {node, dump.toObject()};
+        const DumpSummary &dump = state.target(node).facts.dump.orEmpty();
+        if (dump.firstPlace().value(u"excess").toBool())
+            return {node, dump};
     }
     return {};
 }
@@ -89,17 +89,17 @@ std::vector<ProblemCheck> goroutineChecks(const ClusterState &state, const Probl
     for (const TargetId node : nodesWithDumps(problem)) {
         if (node.index() >= state.targets.size())
             continue; // a stored change may have only findings
-        const QJsonObject dump = state.target(node).facts.inspected[GoroutineTopic].toObject();
-        const QJsonArray places = dump[u"places"].toArray();
-        if (places.isEmpty() && dump.contains(u"failure"))
-            failed[dump[u"failure"].toString()].push_back(node);
+        const DumpSummary &dump = state.target(node).facts.dump.orEmpty();
+        const QJsonArray &places = dump.places;
+        if (places.isEmpty() && dump.failure)
+            failed[*dump.failure].push_back(node);
         else if (!places.isEmpty() && !places.first()[u"excess"].toBool())
             ordinary.push_back(node);
         for (const auto each : places) {
             if (const QJsonObject place = each.toObject(); place[u"excess"].toBool() && checks.size() < MostPlaces)
-                checks.push_back({ProblemCheck::Result::Found,
-                                  excessSentence(phrases, excessClause(phrases, problem.cause(), node, place), place,
-                                                 dump[u"peer"].toString())});
+                checks.push_back(
+                    {ProblemCheck::Result::Found,
+                     excessSentence(phrases, excessClause(phrases, problem.cause(), node, place), place, dump.peer)});
         }
     }
     if (!ordinary.empty())

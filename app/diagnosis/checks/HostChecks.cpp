@@ -41,16 +41,16 @@ void applyHostRow(Examination &exam, const TargetState &node, const QJsonObject 
     }
 }
 
-QString whyNotInspected(const Examination &exam, const TargetSettings &node, const QJsonObject &seen)
+QString whyNotInspected(const Examination &exam, const TargetSettings &node, const HostFact &seen)
 {
     const char *text = QT_TRANSLATE_NOOP("Wording", "no result");
     if (!exam.state.file->rules->investigate)
         text = QT_TRANSLATE_NOOP("Wording", "rules.investigate is off");
-    else if (seen[u"late"].toBool())
+    else if (seen.status == HostFact::Status::Late)
         text = QT_TRANSLATE_NOOP("Wording", "no answer in time");
-    else if (seen.contains(u"reason"))
-        return seen[u"reason"].toString();
-    else if (seen.contains(u"unagreed"))
+    else if (!seen.reason.isEmpty())
+        return seen.reason;
+    else if (seen.isUnagreed)
         text = QT_TRANSLATE_NOOP("Wording", "run rollcall trust to allow it");
     else if (node.ssh.isEmpty() && !node.isPod())
         text = QT_TRANSLATE_NOOP("Wording", "give the node ssh in the cluster file to allow it");
@@ -71,7 +71,7 @@ QStringList overridingVariables(const Finding &cause, const QJsonArray &names)
 
 void checkOneHost(Examination &exam, const TargetState &node)
 {
-    const QJsonObject seen = node.facts.inspected[u"host"].toObject();
+    const QJsonObject &seen = node.facts.host.orEmpty().answers;
     const Finding &cause = exam.problem.cause();
     const bool hasLivePeer = std::ranges::any_of(exam.state.targets, [](const TargetStatePtr &each) {
         return each->settings.isNode() && each->facts.reachability.isLive();
@@ -112,7 +112,7 @@ void checkOneHost(Examination &exam, const TargetState &node)
         exam.unknown(QT_TRANSLATE_NOOP("Wording", "not checked on {node}: {subjects} ({reason})"),
                      {{"node", node.settings.name},
                       {"subjects", exam.phrases.list(missing)},
-                      {"reason", whyNotInspected(exam, node.settings, seen)}});
+                      {"reason", whyNotInspected(exam, node.settings, node.facts.host.orEmpty())}});
 }
 
 } // namespace

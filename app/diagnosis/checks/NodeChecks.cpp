@@ -75,7 +75,7 @@ void checkLog(Examination &exam)
     const TargetState &node = *exam.leads.nodes.front();
     const Argument name{"node", node.settings.name};
     const LogFact log = node.facts.logReadAt.isValid() ? node.facts.log : LogFact();
-    if (log.status == LogFact::Status::Read && node.facts.inspected[u"host"][u"journal"][u"unread"] != true) {
+    if (log.status == LogFact::Status::Read && node.facts.host.orEmpty().answers[u"journal"][u"unread"] != true) {
         exam.done.insert(Look::Log);
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "no cause was recognised at the end of the log of {node}"), {name});
     } else if (log.status == LogFact::Status::Failed) {

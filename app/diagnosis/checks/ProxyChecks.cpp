@@ -8,13 +8,13 @@
 namespace rollcall {
 
 /// The links that a request has passed, as seen on the proxy's machine.
-static void checkWay(Examination &exam, const QJsonValue &way)
+static void checkWay(Examination &exam, const ProxyWay &way)
 {
     const bool isSilent = exam.problem.find(Code::ProxyUnreachable) != nullptr;
-    if (way[u"runs"].toBool() && way[u"listens"].toBool() && (!isSilent || way[u"whileSilent"].toBool()))
+    if (way.runs && way.listens == true && (!isSilent || way.wasSilent))
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "{program} runs, and its port is open on its machine"),
-                      {{"program", way[u"program"].toString()}});
-    const QStringList reached = namesIn(way[u"reached"]);
+                      {{"program", way.program}});
+    const QStringList &reached = way.reached;
     if (!reached.isEmpty())
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "the proxy's machine can connect to {nodes}"),
                       {{"nodes", exam.phrases.list(reached)}});
@@ -33,26 +33,26 @@ void checkProxy(Examination &exam)
     if (familyOf(exam.problem.cause().code) != Family::Proxy || !file.hasProxy() || exam.state.targets.empty() ||
         Operations::ofProxy(proxyKindOf(exam.state)).collected.empty())
         return;
-    const QJsonObject seen = exam.state.target(file.proxyId()).facts.inspected[u"proxy"].toObject();
-    if (seen.isEmpty())
+    const ProxyFact &seen = exam.state.target(file.proxyId()).facts.proxy.orEmpty();
+    if (seen == ProxyFact())
         exam.unknown(
             QT_TRANSLATE_NOOP(
                 "Wording", "the proxy was not inspected, which needs ssh.proxy, rollcall trust and rules.investigate"),
             {});
-    if (seen.contains(u"reason"))
+    if (!seen.reason.isEmpty())
         exam.unknown(QT_TRANSLATE_NOOP("Wording", "not everything could be read on the proxy ({reason})"),
-                     {{"reason", seen[u"reason"].toString()}});
-    checkWay(exam, seen[u"way"]);
-    if (const QString error = seen[u"lastError"].toString(); !error.isEmpty())
-        exam.found(QT_TRANSLATE_NOOP("Wording", "the proxy's latest error: {error}"), {{"error", error}});
-    else if (namesIn(seen[u"read"]).contains(u"log"))
+                     {{"reason", seen.reason}});
+    checkWay(exam, seen.way);
+    if (!seen.lastError.isEmpty())
+        exam.found(QT_TRANSLATE_NOOP("Wording", "the proxy's latest error: {error}"), {{"error", seen.lastError}});
+    else if (seen.read.contains(u"log"))
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "the proxy's error log has no recent error"), {});
-    if (seen[u"lastError"].toString().contains(u"upstream"))
+    if (seen.lastError.contains(u"upstream"))
         exam.done.insert(Look::ProxyLog);
-    if (const QStringList unused = namesIn(seen[u"unused"]); !unused.isEmpty())
+    if (!seen.unused.isEmpty())
         exam.found(QT_TRANSLATE_NOOP("Wording", "the proxy sends nothing to {nodes}"),
-                   {{"nodes", exam.phrases.list(unused)}});
-    if (seen[u"usesAll"].toBool()) {
+                   {{"nodes", exam.phrases.list(seen.unused)}});
+    if (seen.usesAll) {
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "the proxy lists every node, and none as down"), {});
         exam.done.insert(Look::ProxySettings);
     }

@@ -259,16 +259,15 @@ void Witnesses::readCanary(const ClusterState &state, const TargetFacts &node)
 void Witnesses::readLogs(const ClusterState &state)
 {
     const auto node = std::ranges::find_if(state.targets, [](const TargetStatePtr &each) {
-        return !each->facts.inspected.isEmpty() && each->settings.isNode() &&
-               each->facts.inspected[u"logs"][u"status"] == int(LogFact::Status::Read);
+        return each->settings.isNode() && each->facts.logSurvey.orEmpty().status == LogFact::Status::Read;
     });
     if (node == state.targets.end())
         return;
-    for (const QJsonValue each : (*node)->facts.inspected[u"logs"][u"outcomes"].toArray()) {
-        const Activity *activity = activityNamed(each[u"activity"].toString());
-        const qint64 to = std::clamp<qint64>(each[u"to"].toInteger(), 0, state.utc.addSecs(60).toMSecsSinceEpoch());
-        const qint64 from = std::clamp<qint64>(each[u"from"].toInteger(), 0, to);
-        const double failed = std::clamp(each[u"failed"].toDouble(), 0.0, 1e9);
+    for (const LoggedOutcome &each : (*node)->facts.logSurvey->outcomes) {
+        const Activity *activity = activityNamed(each.activity);
+        const qint64 to = std::clamp<qint64>(each.to, 0, state.utc.addSecs(60).toMSecsSinceEpoch());
+        const qint64 from = std::clamp<qint64>(each.from, 0, to);
+        const double failed = std::clamp(double(each.failed), 0.0, 1e9);
         if (!activity || to <= m_loggedAt.value(activity->id))
             continue;
         m_loggedAt[activity->id] = to;

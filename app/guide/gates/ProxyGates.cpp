@@ -63,7 +63,7 @@ bool mayBeSticky(const Judging &judging)
 
 GateResult unnamed(const Judging &judging)
 {
-    if (namesUpstreams(judging.proxy->facts))
+    if (judging.proxy->facts.namesUpstreams)
         return result(Verdict::Unknown,
                       QT_TRANSLATE_NOOP("Wording", "Which node the proxy leads to cannot be told: the server that its "
                                                    "answers name is not in the cluster file."),
@@ -99,7 +99,7 @@ GateResult byCounters(const Judging &judging, NodeResult (*judge)(const Judging 
 bool areNodesUnnamed(const Judging &judging)
 {
     const std::vector<Connections> kinds = allRecent(judging);
-    return (!profileOf(judging.state.file->product).hasOwnHeaders && !namesUpstreams(judging.proxy->facts)) ||
+    return (!profileOf(judging.state.file->product).hasOwnHeaders && !judging.proxy->facts.namesUpstreams) ||
            (connectionsSeen(judging) >= 4 &&
             std::ranges::all_of(kinds, [](const Connections &each) { return each.empty() || !isAttributed(each); }));
 }

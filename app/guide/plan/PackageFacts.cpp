@@ -212,8 +212,8 @@ void learnPackage(ClusterFacts &facts, const ClusterState &state)
     for (const TargetStatePtr &target : state.targets) {
         const TargetSettings &node = target->settings;
         if (node.isNode() && node.product == state.file->product && !nodeRole(node).isWatchedOnly)
-            learnKeysOf(facts, nodes.emplace_back(
-                                   PackagedNode{&node, FileSettings::of(target->facts), guests.contains(node.name)}));
+            learnKeysOf(facts, nodes.emplace_back(PackagedNode{&node, target->facts.settingsFile.orEmpty(),
+                                                               guests.contains(node.name)}));
     }
     const auto isWeb = [](const PackagedNode &node) { return servesUsers(*node.settings); };
     const auto web = std::ranges::find_if(nodes, isWeb);

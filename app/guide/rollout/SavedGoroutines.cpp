@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/SavedGoroutines.h"
 #include "platform/SavedFile.h"
-#include "stacks/Places.h"
 #include <QFile>
 #include <QJsonDocument>
 #include <QUrl>
@@ -14,15 +13,15 @@ namespace rollcall {
 Result<void> saveGoroutines(const ClusterState &state, const QString &journal)
 {
     for (const TargetStatePtr &node : state.targets) {
-        const QJsonObject dump = node->facts.inspected[GoroutineTopic].toObject();
-        if (!dump.contains(u"places"))
+        const DumpSummary &dump = node->facts.dump.orEmpty();
+        if (dump.places.isEmpty())
             continue;
-        const QString name = node->settings.name + u'-' + dump[u"at"].toString().remove(u':');
+        const QString name = node->settings.name + u'-' + dump.at.toString(Qt::ISODate).remove(u':');
         const QString path =
             journal + u".goroutines-"_s + QString::fromLatin1(QUrl::toPercentEncoding(name)) + u".json"_s;
         if (QFile::exists(path))
             continue;
-        if (const Result<void> saved = savePrivateFile(path, QJsonDocument(dump).toJson()); !saved)
+        if (const Result<void> saved = savePrivateFile(path, QJsonDocument(dump.toJson()).toJson()); !saved)
             return Error{saved.error().code, u"%1: %2"_s.arg(path, saved.error().message)};
     }
     return {};

@@ -58,7 +58,7 @@ Milliseconds timeTaken(const RolloutState::StepTimes &times, const QDateTime &ut
 bool doServicesRun(const QStringList &nodes, const ClusterState &cluster)
 {
     return std::ranges::count_if(cluster.targets, [&nodes](const TargetStatePtr &target) {
-               const QString state = target->facts.inspected[u"host"][u"unit"][u"state"].toString();
+               const QString state = target->facts.host.orEmpty().answers[u"unit"][u"state"].toString();
                return nodes.contains(target->settings.name) && (state == u"active" || state == u"running");
            }) == nodes.size();
 }

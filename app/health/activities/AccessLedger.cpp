@@ -15,23 +15,22 @@ const WayReading *WitnessReadings::find(const ActivityWay *way) const
     return found == ways.end() ? nullptr : &*found;
 }
 
-bool AccessLedger::add(const QJsonObject &reading, TimePoint at, double noticed)
+bool AccessLedger::add(const AccessFact &reading, TimePoint at, double noticed)
 {
-    m_isSampled = reading[u"status"] == "sampled"_L1;
-    if (!m_isSampled && reading[u"status"] != "read"_L1) {
+    m_isSampled = reading.status == AccessFact::Status::Sampled;
+    if (!reading.isCounted()) {
         // Such a log cannot show a recovery, only that its run of server errors has ended.
-        const bool hasRunEnded = reading[u"onlyErrors"].toBool() && m_hasOnlyErrors;
+        const bool hasRunEnded = reading.hasOnlyErrors && m_hasOnlyErrors;
         if (hasRunEnded)
             *this = {};
         return hasRunEnded;
     }
-    m_hasOnlyErrors = reading[u"onlyErrors"].toBool();
+    m_hasOnlyErrors = reading.hasOnlyErrors;
     const bool isFirst = !m_readAt;
-    const qint64 now = std::max<qint64>(0, reading[u"at"].toInteger());
-    const std::vector<AccessRound> rounds = AccessRound::allIn(reading[u"counts"].toObject());
+    const std::vector<AccessRound> rounds = AccessRound::allIn(reading.counts);
     std::map<int, int> failedAlone; // by way, the rounds in which others worked
     const auto timeOf = [&](qint64 logged) {
-        return at - std::clamp<Milliseconds>(Milliseconds(now - logged), 0ms, 24h);
+        return at - std::clamp<Milliseconds>(Milliseconds(reading.at - logged), 0ms, 24h);
     };
     m_last.servedFrom = m_last.failedFrom = std::nullopt;
     for (const AccessRound &each : rounds) {

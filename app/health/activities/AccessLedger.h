@@ -4,6 +4,7 @@
 
 #include "health/activities/UsersFlow.h"
 #include "health/activities/WayTracker.h"
+#include "health/state/ReadFacts.h"
 
 namespace rollcall {
 
@@ -26,8 +27,8 @@ struct WitnessReadings
 class AccessLedger
 {
 public:
-    /// Takes the result of AccessTopic. False if the log was not read. `noticed` is `rules.slow` in seconds.
-    bool add(const QJsonObject &reading, TimePoint at, double noticed);
+    /// False if the log was not read. `noticed` is `rules.slow` in seconds.
+    bool add(const AccessFact &reading, TimePoint at, double noticed);
     void add(const AccessRound &logged, TimePoint at, double noticed);
 
     WayTrackers &ways() { return m_ways; }

@@ -8,9 +8,6 @@
 
 namespace rollcall {
 
-/// The topic of the InspectionFact with a reading of the proxy's access log.
-inline constexpr QLatin1StringView AccessTopic("access");
-
 /// What an access log shows of one way in one round. Clients are only counted if they have succeeded before.
 struct LoggedAttempts
 {

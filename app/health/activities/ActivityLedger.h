@@ -20,9 +20,6 @@ struct ActivityReadings
     QJsonObject memory = {}; ///< for ActivityLedger::recall()
 };
 
-/// The topic of the InspectionFact by which a watch, and so its recording, gets what an earlier one knew.
-inline constexpr QLatin1StringView RecalledTopic("recalled");
-
 /// Joins the rounds of the nodes into those of the cluster. The nodes are read in turn, and a fault of all must not
 /// seem to spread from one to the next.
 class ActivityLedger

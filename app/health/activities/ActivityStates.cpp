@@ -29,7 +29,7 @@ struct ProductSight
     bool isCounted = false;
     bool isDelivering = false;
     bool hasLogs = false;
-    QJsonArray logFiles; ///< that are read
+    QStringList logFiles; ///< that are read
     int major = 0;
     std::optional<double> connections;
 
@@ -39,10 +39,9 @@ struct ProductSight
             isCounted |= !metrics->users.isEmpty() || !metrics->attempts.isEmpty();
             connections = metrics->websockets ? connections.value_or(0) + *metrics->websockets : connections;
         }
-        hasLogs = hasLogs ||
-                  (!facts.inspected.isEmpty() && facts.inspected[u"logs"][u"status"] == int(LogFact::Status::Read));
+        hasLogs |= facts.logSurvey.orEmpty().status == LogFact::Status::Read;
         if (hasLogs && logFiles.size() < 2)
-            logFiles = facts.inspected[u"logs"][u"files"].toArray();
+            logFiles = facts.logSurvey.orEmpty().files;
         if (const DeliveryFact *fact = current(facts.delivery))
             isDelivering |= std::ranges::any_of(
                 fact->deliveries, [](const Delivery &each) { return each.sent > 0 && each.lostInARow == 0; });
@@ -165,7 +164,7 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         activity.witnesses << u"probe"_s;
     const QJsonValue own = type.row[u"ownLog"];
     if (sight.hasLogs && !type.hasConnections &&
-        (sight.major >= own[u"before"].toInt() || sight.logFiles.contains(own[u"file"])))
+        (sight.major >= own[u"before"].toInt() || sight.logFiles.contains(own[u"file"].toString())))
         activity.witnesses << u"log"_s;
 }
 

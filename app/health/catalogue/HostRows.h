@@ -11,7 +11,7 @@
 
 namespace rollcall {
 
-/// What rows may ask about. `seen` is the inspection's topic `host`; its values are named `COMMAND.KEY`.
+/// What rows may ask about. `seen` is HostFact::answers; its values are named `COMMAND.KEY`.
 QJsonObject hostValues(const TargetSettings &node, const QJsonObject &seen, const Finding &cause, bool hasLivePeer);
 /// With `more` in place of those of the same name.
 QJsonObject overlaid(QJsonObject values, const QJsonObject &more);

@@ -108,7 +108,7 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case ShownIn::WebSocket:
         return sourceIf(current(facts.websocket), "websocket");
     case ShownIn::ProxySettings:
-        return facts.inspected[u"proxy"][u"read"].toVariant().toStringList();
+        return facts.proxy.orEmpty().read;
     case ShownIn::Health:
         return sourceIf(newestHealth(facts), "health");
     case ShownIn::HealthAndMetrics:
@@ -122,7 +122,7 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case ShownIn::Version:
         return sourceIf(current(facts.identity), "version");
     case ShownIn::Hashes:
-        return sourceIf(listsOthers, "members") + sourceIf(FileSettings::of(facts).isRead, "settings");
+        return sourceIf(listsOthers, "members") + sourceIf(facts.settingsFile.orEmpty().isRead, "settings");
     case ShownIn::Schema:
         return sourceIf(listsOthers || current(facts.schema), "schema");
     case ShownIn::Plugins:
@@ -158,7 +158,7 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case ShownIn::Pods:
         return sourceIf(!fault.target.isEmpty(), "answer");
     case ShownIn::Log:
-        return sourceIf(facts.inspected[u"logs"][u"status"] == int(LogFact::Status::Read), "log");
+        return sourceIf(facts.logSurvey.orEmpty().status == LogFact::Status::Read, "log");
     case ShownIn::Unstated:
     case ShownIn::Itself:
     case ShownIn::Contact:

@@ -287,14 +287,13 @@ static void ruleConfig(const RuleInput &input, Findings &findings)
 /// Only a warning, because a file may not be in force yet.
 static void ruleSettingsFiles(const RuleInput &input, Findings &findings)
 {
-    const auto hasFile = [&input](TargetId id) { return input.target(id).facts->inspected.contains(SettingsTopic); };
     for (const auto &peers : input.peers) {
         QList<TargetId> nodes;
         std::vector<FileSettings> files;
         for (const TargetId id : peers) {
-            if (hasFile(id)) {
+            if (const auto &file = input.target(id).facts->settingsFile) {
                 nodes.append(id);
-                files.push_back(FileSettings::of(*input.target(id).facts));
+                files.push_back(*file);
             }
         }
         const FileDifference difference = FileDifference::between(files);

@@ -15,7 +15,7 @@ namespace {
 /// The place that explains the node's goroutines best. Empty if none does, or if most of its goroutines have ended.
 QJsonObject excessPlaceOf(const TargetInput &target)
 {
-    const QJsonObject place = target.facts->inspected.value(GoroutineTopic)[u"places"][0].toObject();
+    const QJsonObject place = target.facts->dump.orEmpty().firstPlace();
     const auto &trend = target.facts->trend;
     const bool hasDrained =
         !trend.empty() && trend.back().second < place[u"goroutines"].toDouble() - place[u"waiting"].toDouble() / 2;
@@ -37,7 +37,7 @@ bool isAwaitedPartBlamed(const QString &place, const Findings &findings)
 void ruleGoroutinesWaiting(const RuleInput &input, Findings &findings)
 {
     for (const TargetInput &target : input.targets) {
-        if (target.facts->inspected.isEmpty() || target.facts->reachability.kind == Reachability::Kind::Down)
+        if (!target.facts->dump || target.facts->reachability.kind == Reachability::Kind::Down)
             continue;
         QJsonObject place = excessPlaceOf(target);
         if (!place.take(u"lasting").toBool() || isAwaitedPartBlamed(place.value(u"place").toString(), findings))

@@ -41,14 +41,13 @@ void addHostCauses(const RuleInput &input, Findings &findings)
         if (finding.code != Code::NodeUnreachable)
             continue;
         const TargetInput &node = input.target(finding.targets.front());
-        const QJsonObject seen = node.facts->inspected[u"host"].toObject();
-        if (seen.isEmpty()) {
+        if (!node.facts->host) {
             if (!node.settings->ssh.isEmpty() && input.rules().investigate) // a look at its machine will tell
                 finding.evidence.insert(u"mayServe", true);
             continue;
         }
         const bool hasLivePeer = std::ranges::any_of(input.peers, [](const auto &live) { return !live.empty(); });
-        const QJsonObject values = hostValues(*node.settings, seen, finding, hasLivePeer);
+        const QJsonObject values = hostValues(*node.settings, node.facts->host->answers, finding, hasLivePeer);
         const QJsonObject row = serviceStateRow(*node.settings, values);
         if (row.contains(u"id"))
             finding.evidence.insert(u"hostCause", row[u"id"]);

@@ -75,7 +75,7 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
 /// Names the program if the log says that a port is taken and the host shows who has that port.
 QJsonObject withPortHolder(QJsonObject logged, const TargetFacts &facts)
 {
-    const QJsonValue listener = facts.inspected["host"_L1]["listener"_L1];
+    const QJsonValue listener = facts.host.orEmpty().answers["listener"_L1];
     if (logged.value("known"_L1) == "port"_L1 && listener["foreign"_L1].toBool() &&
         listener["port"_L1] == logged.value("logPort"_L1)) {
         logged.insert("holder"_L1, listener["program"_L1]);
@@ -260,7 +260,7 @@ void addLogFindings(const RuleInput &input, const ActivityReadings *readings, Fi
     // The nodes of one finding each have a copy of it.
     std::map<std::pair<QString, QString>, std::pair<QJsonObject, std::vector<TargetId>>> reported;
     for (const TargetInput &target : input.targets) {
-        for (const QJsonValue fault : target.facts->inspected[u"logs"][u"faults"].toArray()) {
+        for (const QJsonValue fault : target.facts->logSurvey.orEmpty().faults) {
             // It has started since, whatever its log ends with.
             if (fault[u"code"] == codeName(Code::LogStartFailed) && !fault[u"program"].isString() && target.isLive() &&
                 isUrlWell(*target.facts))

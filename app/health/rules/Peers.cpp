@@ -64,17 +64,12 @@ std::optional<double> goroutinesWithoutClientsOf(const TargetInput &target, doub
                     std::min(*metrics->goroutines, IdleServer));
 }
 
-QJsonObject dumpOf(const TargetInput &target)
-{
-    return target.facts->inspected.value(GoroutineTopic).toObject();
-}
-
 /// As a dump showed it. Until then three, unless a busy node has too few for that: old servers need two.
 double goroutinesPerWebSocket(const RuleInput &input, const std::vector<Figure> &counts)
 {
     double learnt = 0;
     for (const Figure &count : counts)
-        learnt = std::max(learnt, dumpOf(input.target(count.node)).value(u"perWebSocket").toDouble());
+        learnt = std::max(learnt, double(input.target(count.node).facts->dump.orEmpty().perWebSocket));
     if (learnt > 0)
         return learnt;
     std::vector<Figure> rests = counts;
@@ -94,8 +89,8 @@ double goroutinesPerWebSocket(const RuleInput &input, const std::vector<Figure> 
 /// For a node whose metrics do not count WebSockets. Void once many goroutines have ended since the dump.
 double dumpedOfWebSockets(const TargetInput &target, double goroutines)
 {
-    const QJsonObject dump = dumpOf(target);
-    return goroutines >= 0.8 * dump[u"total"].toDouble() ? dump[u"ofWebSockets"].toDouble() : 0;
+    const DumpSummary &dump = target.facts->dump.orEmpty();
+    return goroutines >= 0.8 * dump.total ? dump.ofWebSockets : 0;
 }
 
 /// Goroutines a minute, if they rose steadily over the last minutes.

@@ -256,7 +256,7 @@ static void ruleProxySettings(const RuleInput &input, Findings &findings)
     const NetFailure failure = proxy.facts->reachability.failure;
     const bool isAway = !proxy.isLive() && (failure == NetFailure::Refused || failure == NetFailure::NameNotFound ||
                                             failure == NetFailure::NoRoute);
-    for (const auto each : proxy.facts->inspected[u"proxy"][u"faults"].toArray()) {
+    for (const auto each : proxy.facts->proxy.orEmpty().faults) {
         if (const QJsonObject fault = each.toObject(); !isAway || !fault.contains(u"explains"))
             findings.add(Code::ProxyMisconfigured, {proxy.id}, fault, subjectOf(fault));
     }

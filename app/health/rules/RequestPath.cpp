@@ -22,7 +22,7 @@ public:
         : m_input(input),
           m_findings(findings),
           m_proxy(input.target(input.file->proxyId())),
-          m_seen(m_proxy.facts->inspected[u"proxy"].toObject())
+          m_seen(m_proxy.facts->proxy.orEmpty())
     {}
 
     void follow(const ActivityReadings *readings)
@@ -90,22 +90,21 @@ private:
     bool stopsAtDoor()
     {
         Finding *silent = find(Code::ProxyUnreachable);
-        const QJsonValue way = m_seen[u"way"];
+        const ProxyWay &way = m_seen.way;
         const Reachability &reach = m_proxy.facts->reachability;
         const bool isRefused = reach.failure == NetFailure::Refused;
         // nginx is only assumed, unless the cluster file names it or its configuration was read.
-        const bool isKnown =
-            !m_input.file->proxy.kind.isEmpty() || m_seen[u"read"].toArray().contains(u"configuration"_s);
-        if (!silent || !isKnown || !way[u"whileSilent"].toBool() || !way[u"listens"].isBool())
+        const bool isKnown = !m_input.file->proxy.kind.isEmpty() || m_seen.read.contains(u"configuration"_s);
+        if (!silent || !isKnown || !way.wasSilent || !way.listens)
             return silent && isRefused;
-        const bool runs = way[u"runs"].toBool(), listens = way[u"listens"].toBool();
+        const bool runs = way.runs, listens = *way.listens;
         if (!runs && listens) // another program, or one that the ssh user may not see
             return false;
         // It may be waiting for a node, or stand behind a balancer that has the public port.
-        if (runs && !isRefused && (!listens || isAcceptingInSilence(reach) || !way[u"blocked"].toObject().isEmpty()))
+        if (runs && !isRefused && (!listens || isAcceptingInSilence(reach) || !way.blocked.isEmpty()))
             return false;
         silent->evidence.insert(u"link", listens ? u"connection"_s : u"proxy"_s);
-        silent->evidence.insert(u"daemon", way[u"program"]);
+        silent->evidence.insert(u"daemon", way.program);
         silent->evidence.insert(u"runs", runs);
         return true;
     }
@@ -114,10 +113,10 @@ private:
     /// away.
     bool stopsInProxy(const ActivityReadings *readings)
     {
-        const QString words = m_seen[u"lastError"].toString();
+        const QString &words = m_seen.lastError;
         if (const Finding *known = find(Code::ProxyMisconfigured))
             return known->evidence.contains(u"explains");
-        if (words.isEmpty() || words.contains(u"upstream") || m_seen[u"lastErrorRecurs"] == false)
+        if (words.isEmpty() || words.contains(u"upstream") || m_seen.isErrorPassing)
             return false;
         const auto isOwn = [isLimit = words.startsWith(u"limiting")](int status) {
             return isLimit ? status == 429 || status == 444 || status == 503 : status == 403;
@@ -147,11 +146,10 @@ private:
     /// Those that the proxy asks at their `url`, that answer this computer, and that its machine cannot connect to.
     void findBlockedNodes()
     {
-        const QJsonObject blocked = m_seen[u"way"][u"blocked"].toObject();
+        const QMap<QString, QString> &blocked = m_seen.way.blocked;
         QJsonArray names;
         for (const TargetInput &node : m_input.targets) {
-            if (node.isLive() && blocked.contains(node.settings->name) &&
-                m_seen[u"atUrl"].toArray().contains(node.settings->name))
+            if (node.isLive() && blocked.contains(node.settings->name) && m_seen.atUrl.contains(node.settings->name))
                 names << node.settings->name;
         }
         if (names.isEmpty())
@@ -174,7 +172,7 @@ private:
     const RuleInput &m_input;
     Findings &m_findings;
     const TargetInput &m_proxy;
-    const QJsonObject m_seen;
+    const ProxyFact &m_seen;
 };
 
 } // namespace

@@ -52,7 +52,7 @@ bool lagsAtEverything(const RuleInput &input, const TargetInput &node, const Tar
 /// What its control group lacks; empty if nothing, or if that was not read.
 QString lackOf(const TargetInput &node)
 {
-    return node.facts->inspected[u"host"][u"limits"][u"lack"].toString();
+    return node.facts->host.orEmpty().answers[u"limits"][u"lack"].toString();
 }
 
 /// The one that stands out; invalid if none does.

@@ -14,13 +14,6 @@ bool getsNewClients(const BalancerFact::Server &server);
 /// The status, with the weight if that contradicts it.
 QString balancerStatus(const BalancerFact::Server &server);
 
-/// The topic of the InspectionFact which says that a target's answers name the server behind it.
-inline constexpr QLatin1StringView UpstreamTopic("upstream");
-inline bool namesUpstreams(const TargetFacts &proxy)
-{
-    return proxy.inspected.contains(UpstreamTopic);
-}
-
 /// `proxy.kind`. If the file has none: `manual` for software other than nginx, else `nginx`.
 QString proxyKindOf(const ClusterFile &file, const QString &software);
 QString proxyKindOf(const ClusterState &state);

@@ -192,7 +192,7 @@ std::optional<Gap> logGap(const TargetFacts &facts)
 {
     switch (facts.log.status) {
     case LogFact::Status::Read:
-        return facts.inspected[u"logs"][u"missed"].toBool() ? std::optional(Gap::LinesMissed) : std::nullopt;
+        return facts.logSurvey.orEmpty().hasMissed ? std::optional(Gap::LinesMissed) : std::nullopt;
     case LogFact::Status::NoAccess:
         return Gap::NoLogAccess;
     case LogFact::Status::Forbidden:
@@ -296,8 +296,10 @@ std::vector<Coverage> coverageOf(const ClusterState &state)
         of(target->settings.isProxy ? Aspect::Proxy : Aspect::Health)
             .add(target->id, state.isOffline ? Gap::NotSent : healthGap(*target));
         if (target->settings.isProxy) {
-            if (const QString status = target->facts.inspected[u"access"][u"status"].toString(); !status.isEmpty())
-                of(Aspect::AccessLog).add({}, status == u"read" ? std::nullopt : std::optional(Gap::AccessLogStatus));
+            if (const auto &reading = target->facts.accessLog)
+                of(Aspect::AccessLog)
+                    .add({}, reading->status == AccessFact::Status::Read ? std::nullopt
+                                                                         : std::optional(Gap::AccessLogStatus));
             continue;
         }
         for (const Source &source : sourcesOf(target->settings.product)) {

@@ -3,7 +3,6 @@
 #include "health/state/FileSettings.h"
 
 #include "cluster/BuiltInData.h"
-#include "health/state/TargetFacts.h"
 #include "health/wording/Phrases.h"
 
 #include <QJsonArray>
@@ -42,11 +41,6 @@ static bool isFileSettingOf(QRegularExpression SettingsFormat::*kind, const QStr
 {
     const SettingsFormat *format = SettingsFormat::named(file);
     return format && key.contains(format->*kind);
-}
-
-FileSettings FileSettings::of(const TargetFacts &facts)
-{
-    return fromJson(facts.inspected[SettingsTopic].toObject());
 }
 
 FileSettings FileSettings::fromJson(const QJsonObject &json)

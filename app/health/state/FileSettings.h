@@ -11,7 +11,6 @@
 namespace rollcall {
 
 class Phrases;
-struct TargetFacts;
 
 /// A kind of settings file, from `resources/settings/NAME.json`. `resources/README.md` explains the expressions.
 struct SettingsFormat
@@ -25,9 +24,6 @@ struct SettingsFormat
     static const SettingsFormat *named(const QString &path);
 };
 
-/// The topic of the InspectionFact that has a node's FileSettings.
-inline constexpr QLatin1StringView SettingsTopic{"settings"};
-
 /// What a node's settings file says. Texts that may be secret are marks.
 struct FileSettings
 {
@@ -40,7 +36,6 @@ struct FileSettings
     QString reason = {};      ///< why it was not read, in English; empty: it was not tried
     QString byHand = {};      ///< the command that sudo refused
 
-    static FileSettings of(const TargetFacts &facts);
     static FileSettings fromJson(const QJsonObject &json);
     QJsonObject toJson() const;
 

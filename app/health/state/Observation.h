@@ -7,9 +7,12 @@
 #include "gossip/Member.h"
 #include "health/activities/Activity.h"
 #include "health/state/DatabaseFact.h"
+#include "health/state/FileSettings.h"
+#include "health/state/ReadFacts.h"
 #include "health/state/WorkloadFact.h"
 #include "net/NetResult.h"
 #include "probe/ProbeInfo.h"
+#include "stacks/DumpSummary.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -334,6 +337,34 @@ struct BalancerFact
     bool operator==(const BalancerFact &) const = default;
 };
 
+/// The target's answers name the server behind it.
+struct UpstreamFact
+{
+    bool operator==(const UpstreamFact &) const = default;
+};
+
+/// The statements that have run for long on a database server, when it was last seen to have any.
+struct StatementsFact
+{
+    struct Statement
+    {
+        QString text;
+        double sessions = 0;
+        double seconds = 0;
+        bool operator==(const Statement &) const = default;
+    };
+    double at = 0; ///< as DatabaseFact::now
+    std::vector<Statement> statements = {};
+    bool operator==(const StatementsFact &) const = default;
+};
+
+/// How a watch, and so its recording, gets what an earlier one knew of users' activities.
+struct RecalledFact
+{
+    QJsonObject stored; ///< see ActivityLedger::recall()
+    bool operator==(const RecalledFact &) const = default;
+};
+
 /// A secret that is not sent, or a request withheld because it may change something, although the target's probes need
 /// it. Created by the watch itself, not read from an answer.
 struct MissingSecret
@@ -357,31 +388,12 @@ struct SecretsFact
     bool operator==(const SecretsFact &) const = default;
 };
 
-/// What the end of a node's log says. Created by the watch itself; replaces the previous one.
-struct LogFact
-{
-    enum class Status { Unread, Read, NoAccess, Forbidden, Failed };
-    Status status = Status::Unread;
-    /// The most telling first: the evidence of each, with `code`, `severity`, `node`, `at` and `role`. The role is
-    /// `end` if it tells why the process does not run, `new` or `current` if it may explain other trouble.
-    QJsonArray findings = {};
-    bool isReported = false;      ///< they are findings of their own, not only causes
-    QStringList newPatterns = {}; ///< during an upgrade: errors that only the new version logs
-    bool operator==(const LogFact &) const = default;
-};
-
-/// What the watch found when it looked into a problem of the target. Replaces the previous result of its topic.
-struct InspectionFact
-{
-    QString topic;
-    QJsonObject result = {}; ///< without secrets; empty: forget the topic
-    bool operator==(const InspectionFact &) const = default;
-};
-
-using Fact = std::variant<HealthFact, IdentityFact, MembershipFact, MetricsFact, SettingsFact, ConfigFact, LicenseFact,
-                          SchemaFact, PluginsFact, ClockFact, ComponentsFact, ExpectationFact, DeliveryFact,
-                          WebsocketFact, GossipFact, HostnameFact, ProxyConnectionFact, SecretsFact, BalancerFact,
-                          LogFact, DatabaseFact, JobFact, WorkloadFact, InspectionFact, BackgroundMigrationsFact>;
+using Fact =
+    std::variant<HealthFact, IdentityFact, MembershipFact, MetricsFact, SettingsFact, ConfigFact, LicenseFact,
+                 SchemaFact, PluginsFact, ClockFact, ComponentsFact, ExpectationFact, DeliveryFact, WebsocketFact,
+                 GossipFact, HostnameFact, ProxyConnectionFact, SecretsFact, BalancerFact, LogFact, DatabaseFact,
+                 JobFact, WorkloadFact, BackgroundMigrationsFact, StatementsFact, UpstreamFact, HostFact, ProxyFact,
+                 AccessFact, LogSurveyFact, DumpSummary, FileSettings, RecalledFact>;
 
 /// The meaning of one run of a probe. Immutable.
 struct Observation

@@ -116,8 +116,14 @@ struct TargetFacts
     Boxed<Known<HostnameFact>> hostname;
     std::vector<MissingSecret> missingSecrets;
     LogFact log;
-    QDateTime logReadAt;                        ///< for the present trouble; invalid: `log` has only a status
-    QJsonObject inspected;                      ///< the results of InspectionFact, by topic
+    QDateTime logReadAt; ///< for the present trouble; invalid: `log` has only a status
+    Boxed<LogSurveyFact> logSurvey;
+    Boxed<HostFact> host;
+    Boxed<ProxyFact> proxy;
+    Boxed<AccessFact> accessLog;
+    Boxed<DumpSummary> dump;
+    Boxed<FileSettings> settingsFile;
+    Boxed<StatementsFact> statements;
     std::shared_ptr<const UserTraffic> traffic; ///< null: its metrics do not count requests
     ProcessAttempts counted;
     QMap<QString, PartUse> parts; ///< as in MetricsFact
@@ -139,6 +145,7 @@ struct TargetFacts
     /// Goroutines (or threads, for products without goroutines) over the last 30 minutes, oldest first. Used by the
     /// sparkline and, for goroutines, by the rule that detects a climb.
     std::vector<std::pair<TimePoint, double>> trend;
+    bool namesUpstreams = false; ///< see UpstreamFact
     // What the rules would like to know, for the product to decide whether to ask.
     /// Node: the cluster lists members, and none of them is this node for certain.
     bool isUnidentified = false;

@@ -28,19 +28,22 @@ constexpr Milliseconds sameOffset{1000};
 void fillLogStatus(TargetFacts &facts)
 {
     if (!facts.logReadAt.isValid())
-        facts.log.status = LogFact::Status(
-            std::clamp(facts.inspected.value(u"logs")[u"status"].toInt(), 0, int(LogFact::Status::Failed)));
+        facts.log.status = facts.logSurvey.orEmpty().status;
 }
 
-/// Older recordings have the counted errors of a problem's logs as a topic of their own.
-InspectionFact converted(const InspectionFact &fact, const TargetFacts &facts)
+/// False if the fact is of another type.
+template <class T>
+bool keepRead(Boxed<T> &slot, const Fact &fact, bool &isRelevant)
 {
-    if (fact.topic != u"errors")
-        return fact;
-    QJsonObject logs = facts.inspected[u"logs"].toObject();
-    if (!fact.result.isEmpty())
-        logs.insert(u"errors", fact.result);
-    return {u"logs"_s, logs};
+    const T *found = std::get_if<T>(&fact);
+    if (!found)
+        return false;
+    isRelevant = *found != slot.orEmpty();
+    if (*found == T())
+        slot.reset();
+    else
+        slot = *found;
+    return true;
 }
 
 /// Index of a type within Fact.
@@ -178,11 +181,10 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
             facts.missingSecrets = secrets->missing;
             return result;
         }
-        if (const auto *inspection = std::get_if<InspectionFact>(&observation.facts.front())) {
-            const auto [topic, found] = converted(*inspection, facts);
-            result.isRelevant = facts.inspected.take(topic).toObject() != found;
-            if (!found.isEmpty())
-                facts.inspected.insert(topic, found);
+        const auto keepIn = [&](auto &...each) {
+            return (keepRead(each, observation.facts.front(), result.isRelevant) || ...);
+        };
+        if (keepIn(facts.logSurvey, facts.host, facts.proxy, facts.accessLog, facts.dump, facts.settingsFile)) {
             fillLogStatus(facts);
             return result;
         }
@@ -365,8 +367,10 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
                 m_restarts = {};
             extendTrail(facts, *database, at);
             keep(facts.database, *database, observation, at, result.isRelevant);
-        } else if (const auto *inspection = std::get_if<InspectionFact>(&fact)) {
-            facts.inspected.insert(inspection->topic, inspection->result);
+        } else if (const auto *statements = std::get_if<StatementsFact>(&fact)) {
+            facts.statements = *statements;
+        } else if (std::holds_alternative<UpstreamFact>(fact)) {
+            facts.namesUpstreams = true;
         } else if (const auto *workload = std::get_if<WorkloadFact>(&fact)) {
             keep(facts.workload, *workload, observation, at, result.isRelevant);
         } else if (const auto *job = std::get_if<JobFact>(&fact)) {

@@ -63,27 +63,28 @@ const char *metricsRemedyOf(const ClusterState &state)
                     : QT_TRANSLATE_NOOP("Wording", "enable them on the server and open their port");
 }
 
-Explanation accessLogExplanation(const QJsonValue &topic)
+Explanation accessLogExplanation(const AccessFact &reading)
 {
-    const QString status = topic[u"status"].toString();
-    if (status == u"sampled")
+    using enum AccessFact::Status;
+    const AccessFact::Status status = reading.status;
+    if (status == Sampled)
         return {QT_TRANSLATE_NOOP("Wording", "sampled, so some requests were not counted")};
-    if (status == u"off" && topic[u"onlyErrors"].toBool())
+    if (status == Off && reading.hasOnlyErrors)
         return {QT_TRANSLATE_NOOP("Wording", "the log has next to no successes, so it may hold only errors"),
                 QT_TRANSLATE_NOOP("Wording", "let the proxy log all requests, or set proxy.accessLog")};
-    if (status == u"off")
+    if (status == Off)
         return {QT_TRANSLATE_NOOP("Wording", "the proxy does not log all requests"),
                 QT_TRANSLATE_NOOP("Wording", "switch its access log on, or set proxy.accessLog")};
-    if (status == u"not_found")
+    if (status == NotFound)
         return {QT_TRANSLATE_NOOP("Wording", "no log was found"),
                 QT_TRANSLATE_NOOP("Wording", "set proxy.accessLog to its path")};
-    if (status == u"not_understood")
+    if (status == NotUnderstood)
         return {QT_TRANSLATE_NOOP("Wording", "the format is not understood"),
                 QT_TRANSLATE_NOOP("Wording", "set proxy.accessLog.format")};
-    if (status == u"no_access")
+    if (status == NoAccess)
         return {QT_TRANSLATE_NOOP("Wording", "access denied"),
                 QT_TRANSLATE_NOOP("Wording", "add the user to the log's group, usually adm or docker")};
-    if (status == u"not_agreed")
+    if (status == NotAgreed)
         return {QT_TRANSLATE_NOOP("Wording", "its commands are not agreed yet"),
                 QT_TRANSLATE_NOOP("Wording", "agree on the Setup page, or run rollcall trust")};
     return {QT_TRANSLATE_NOOP("Wording", "no usable answer")};
@@ -143,7 +144,7 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
         return {QT_TRANSLATE_NOOP("Wording", "some lines were missed"),
                 QT_TRANSLATE_NOOP("Wording", "log less, or shorten rules.logInterval")};
     case Gap::AccessLogStatus:
-        return accessLogExplanation(state.target(state.file->proxyId()).facts.inspected[u"access"]);
+        return accessLogExplanation(state.target(state.file->proxyId()).facts.accessLog.orEmpty());
     case Gap::OnDemand:
         return {QT_TRANSLATE_NOOP("Wording", "only read on demand")};
     case Gap::NoNodeAnswers:
@@ -172,7 +173,7 @@ QString lineOfGaps(const Wording &wording, const ClusterState &state, const std:
             why = phrases.say({QT_TRANSLATE_NOOP("Wording", "{reason}: {remedy}")},
                               {{"reason", why}, {"remedy", phrases.text({explanation.remedy})}});
         if (coverage.gap == Gap::AccessLogStatus && hasRemedies)
-            why = accessLogNote(state.target(state.file->proxyId()).facts.inspected[u"access"].toObject(), wording);
+            why = accessLogNote(state.target(state.file->proxyId()).facts.accessLog.orEmpty(), wording);
         if (!coverage.parts.isEmpty()) {
             const QString unread = phrases.say({QT_TRANSLATE_NOOP("Wording", "parts that cannot be read: {parts}")},
                                                {{"parts", phrases.list(coverage.parts, coverage.parts.size())}});
@@ -236,14 +237,14 @@ QString gapReason(const Wording &wording, const ClusterState &state, const Cover
     return Phrases(wording.language(), state.file.get()).text({explanationOf(state, coverage).reason});
 }
 
-QString accessLogNote(const QJsonObject &topic, const Wording &wording)
+QString accessLogNote(const AccessFact &reading, const Wording &wording)
 {
-    if (topic.isEmpty() || topic[u"status"] == "read"_L1)
+    if (reading.status == AccessFact::Status::Unread || reading.status == AccessFact::Status::Read)
         return {};
     const Phrases phrases(wording.language(), nullptr);
-    const Explanation explanation = accessLogExplanation(topic);
+    const Explanation explanation = accessLogExplanation(reading);
     QString note = phrases.text({explanation.reason});
-    if (const QString detail = Wording::plain(topic[u"detail"].toString(), 300); !detail.isEmpty())
+    if (const QString detail = Wording::plain(reading.detail, 300); !detail.isEmpty())
         note = phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause} ({words})")}, {{"clause", note}, {"words", detail}});
     if (!explanation.remedy)
         return note;

@@ -22,8 +22,8 @@ QString blindSpotOf(const ClusterState &state, const QString &product, const Phr
 QString uncheckedNames(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered);
 /// Why this was not checked, as a clause.
 QString gapReason(const Wording &wording, const ClusterState &state, const Coverage &coverage);
-/// Why the access log was not read in full, and the remedy, from the proxy's topic `access`. Empty if it was.
-QString accessLogNote(const QJsonObject &topic, const Wording &wording);
+/// Why the access log was not read in full, and the remedy. Empty if it was.
+QString accessLogNote(const AccessFact &reading, const Wording &wording);
 
 /// `coverage` of the report.
 QJsonArray coverageJson(const ClusterState &state);

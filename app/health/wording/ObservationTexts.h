@@ -269,28 +269,23 @@ void each(BackgroundMigrationsFact &fact, Change &change)
 }
 
 template <class Change>
-void each(LogFact &fact, Change &)
+void each(StatementsFact &fact, Change &change)
 {
-    // LogTexts has hidden the secrets, in whole entries.
-    [[maybe_unused]] auto &[status, findings, isReported, newPatterns] = fact;
+    auto &[at, statements] = fact;
+    for (auto &[text, sessions, seconds] : statements)
+        change(text);
 }
 
-template <class Change>
-void each(InspectionFact &fact, Change &change)
-{
-    // Whoever inspects has hidden the secrets. Only the database's statements come straight from an answer.
-    [[maybe_unused]] auto &[topic, result] = fact;
-    QJsonArray statements;
-    for (const auto entry : result.value(u"statements").toArray()) {
-        QJsonObject row = entry.toObject();
-        QString text = row.value(u"text").toString();
-        change(text);
-        row.insert(u"text", text);
-        statements.append(row);
-    }
-    if (!statements.isEmpty())
-        result.insert(u"statements", statements);
-}
+template <class T, class... Types>
+concept OneOf = (std::is_same_v<T, Types> || ...);
+
+/// These have no text, or their readers have hidden the secrets.
+template <OneOf<UpstreamFact, RecalledFact, LogFact, LogSurveyFact, HostFact, ProxyFact, AccessFact, DumpSummary,
+                FileSettings>
+              T,
+          class Change>
+void each(T &, Change &)
+{}
 
 template <class Change>
 void each(SecretsFact &fact, Change &)

@@ -5,6 +5,7 @@
 #include "health/wording/ObservationTexts.h"
 #include "history/CborMap.h"
 #include "history/recording/TlsFaultCodec.h"
+#include "history/recording/TopicCodec.h"
 #include "redaction/Redaction.h"
 
 #include <limits>
@@ -236,16 +237,6 @@ LogFact logFrom(MapReader &in)
             in.list("findings"_L1).toJsonArray()};
 }
 
-QCborMap mapOf(const InspectionFact &fact)
-{
-    return {{u"topic"_s, fact.topic}, {u"result"_s, QCborMap::fromJsonObject(fact.result)}};
-}
-
-InspectionFact inspectionFrom(MapReader &in)
-{
-    return {in.text("topic"_L1), in.map("result"_L1).toJsonObject()};
-}
-
 template <class Read>
 void readFact(MapReader &in, QLatin1StringView key, std::vector<Fact> &facts, Read read)
 {
@@ -302,8 +293,9 @@ QByteArray toBytes(const RecordedObservation &recorded, TimePoint epoch)
             out.map.insert("secrets"_L1, mapOf(*secrets));
         else if (const auto *log = std::get_if<LogFact>(&fact))
             out.map.insert("log"_L1, mapOf(*log));
-        else if (const auto *inspection = std::get_if<InspectionFact>(&fact))
-            out.map.insert("inspection"_L1, mapOf(*inspection));
+        else if (const std::optional<StoredTopic> topic = StoredTopic::of(fact))
+            out.map.insert("inspection"_L1,
+                           QCborMap{{u"topic"_s, topic->name}, {u"result"_s, QCborMap::fromJsonObject(topic->values)}});
     }
     return QCborValue(out.map).toCbor();
 }
@@ -331,8 +323,13 @@ Result<RecordedObservation> observationFromBytes(const QByteArray &bytes, TimePo
     readFact(in, "components"_L1, read.observation.facts, componentsFrom);
     readFact(in, "secrets"_L1, read.observation.facts, secretsFrom);
     readFact(in, "log"_L1, read.observation.facts, logFrom);
-    readFact(in, "inspection"_L1, read.observation.facts, inspectionFrom);
-    if (!in.isGood() || !inner.isGood())
+    const QCborMap inspection = in.map("inspection"_L1);
+    MapReader stored(inspection);
+    const StoredTopic topic{stored.text("topic"_L1), stored.map("result"_L1).toJsonObject()};
+    if (std::optional<Fact> fact = topic.fact())
+        read.observation.facts.push_back(*std::move(fact));
+    read.hasOnlyLogErrors = topic.hasOnlyLogErrors();
+    if (!in.isGood() || !inner.isGood() || !stored.isGood())
         return unreadable;
     return read;
 }

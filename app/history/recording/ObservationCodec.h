@@ -13,11 +13,12 @@ class Redaction;
 /// facts themselves are stored: deliveries, WebSockets, expectations and components. Other kinds are left out.
 struct RecordedObservation
 {
-    QString target;          ///< name of the node, or `proxy`
-    QString probe;           ///< probe id
-    QString endpoint;        ///< as shown to people
-    Milliseconds interval{}; ///< between two runs
-    Observation observation; ///< without `spec`
+    QString target;                ///< name of the node, or `proxy`
+    QString probe;                 ///< probe id
+    QString endpoint;              ///< as shown to people
+    Milliseconds interval{};       ///< between two runs
+    Observation observation;       ///< without `spec`
+    bool hasOnlyLogErrors = false; ///< its last fact is a LogSurveyFact; see StoredTopic
 };
 
 RecordedObservation recorded(const Observation &observation, const QString &target);

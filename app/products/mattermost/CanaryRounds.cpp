@@ -350,15 +350,14 @@ void Rounds::turnsOver()
             node->dropSocket();
     }
     const bool hasTime = m_context.clock.now() + TimeToClear + ShortestWait < m_context.endBy;
-    if (m_context.isOneRound && m_stage == Stage::Posting && !m_doubts.empty() && hasTime) {
+    if (!m_context.isOneRound) {
+        end();
+    } else if (m_stage == Stage::Posting && !m_doubts.empty() && hasTime) {
         m_stage = Stage::Confirming;
         prepareAll();
-        return;
-    }
-    if (m_context.isOneRound)
+    } else {
         logOutAll();
-    else
-        end();
+    }
 }
 
 void Rounds::logOutAll()

@@ -44,11 +44,11 @@ QByteArrayList probesThroughProxy(const ClusterFile &file)
     return probes;
 }
 
-QString accessStatusOf(const HostOutcome &outcome)
+AccessFact::Status accessStatusOf(const HostOutcome &outcome)
 {
     if (outcome.status == HostOutcome::Status::Refused || outcome.reason.contains(u"permission", Qt::CaseInsensitive))
-        return u"no_access"_s;
-    return outcome.exitStatus ? u"not_found"_s : u"failed"_s;
+        return AccessFact::Status::NoAccess;
+    return outcome.exitStatus ? AccessFact::Status::NotFound : AccessFact::Status::Failed;
 }
 
 auto accessLogIdentity(const ClusterFile &file)
@@ -66,82 +66,68 @@ bool isAccessLogRead(const ClusterFile &file)
 
 } // namespace
 
-AccessLogReader::AccessLogReader(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell)
-    : Inspector(&watch),
-      m_watch(watch),
-      m_clock(clock),
-      m_repeats(options.readsLogs && !options.isOneRound),
-      m_tell(std::move(tell)),
-      m_timer(clock.makeTimer([this] { begin(); }))
-{
-    if (options.agreements)
-        m_isAgreed = agreedCommands(*options.agreements);
-    // Rounds that choose their probes are not about the cluster's health.
-    if (m_repeats || (options.isOneRound && !options.filter && options.alsoAsked.isEmpty()))
-        connect(&watch, &Watch::begun, this, &AccessLogReader::follow);
-}
+AccessLogReader::AccessLogReader(ReaderRunner &runner) : WatchReader(runner) {}
 
 AccessLogReader::~AccessLogReader() = default;
 
-void AccessLogReader::follow()
+void AccessLogReader::readAt(TimePoint at)
 {
-    if (isAccessLogRead(m_watch.file()) || m_file)
-        readNow();
+    m_askedFor = at;
+    m_runner.wake(*this);
 }
 
-bool AccessLogReader::lookOnce()
-{
-    return m_isReading || m_isWanted;
-}
-
-void AccessLogReader::readNow()
-{
-    m_isWanted = true;
-    if (!m_isReading)
-        m_timer->startAt(m_clock.now());
-}
-
-void AccessLogReader::begin()
+std::vector<WatchReader::Request> AccessLogReader::wanted(const ClusterState &)
 {
     const ClusterFile &file = m_watch.file();
-    m_isWanted = false;
-    m_isReading = true;
-    m_begunAt = m_clock.now();
-    if (!isAccessLogRead(file)) {
-        m_collection.reset();
-        if (std::exchange(m_file, nullptr) && file.hasProxy())
-            m_tell(file.targetName(file.proxyId()), {u"access"_s});
-        return end();
-    }
+    if (!isAccessLogRead(file))
+        return {};
+    return {{file.targetName(file.proxyId()), file.interval, m_askedFor}};
+}
+
+void AccessLogReader::forget(const QString &target)
+{
+    rest();
+    m_job = {};
+    m_file.reset();
+    m_runner.tell(target, AccessFact());
+}
+
+void AccessLogReader::rest()
+{
+    m_collection.reset();
+}
+
+void AccessLogReader::read(const QString &, Visit &visit)
+{
+    const ClusterFile &file = m_watch.file();
+    m_askedFor = TimePoint::max();
+    m_visit = &visit;
+    visit.hold();
     if (!m_file || accessLogIdentity(*m_file) != accessLogIdentity(file)) {
         m_collection.reset();
         m_tally.reset();
         m_follower.reset();
         m_places.clear();
-        m_status.clear();
-        m_retryAt = TimePoint::min();
+        m_status = Status::Unread;
     }
     if (!m_tally || m_file->nodes != file.nodes) {
         m_file = std::make_unique<const ClusterFile>(file);
         m_tally = std::make_shared<AccessTally>(*m_file);
     }
-    if (m_watch.isPaused() || m_watch.state()->isOffline || m_clock.now() < m_retryAt) {
-        m_collection.reset();
-        return end();
-    }
-    m_places.empty() ? search() : read();
+    m_places.empty() ? search() : readPlace();
 }
 
 void AccessLogReader::search()
 {
     m_searchedAt = m_clock.now();
-    std::vector<HostCommand> commands = agreedAccessLogCommands(*m_file, m_isAgreed);
+    std::vector<HostCommand> commands = agreedAccessLogCommands(*m_file, m_runner.isAgreed());
     if (commands.empty()) {
         m_places = accessLogPlaces(*m_file, {});
-        return read();
+        return readPlace();
     }
-    if (!m_isAgreed || !std::ranges::all_of(commands, std::bind_front(m_isAgreed, accessLogMachineOf(*m_file))))
-        return tell(u"not_agreed"_s, {});
+    if (!m_runner.isAgreed() ||
+        !std::ranges::all_of(commands, std::bind_front(m_runner.isAgreed(), accessLogMachineOf(*m_file))))
+        return tell(Status::NotAgreed, {});
     std::erase_if(commands, [](const HostCommand &command) { return !command.name.startsWith(AccessLogSearch); });
     const auto outputs = std::make_shared<QMap<QString, QByteArray>>();
     const auto obstacle = std::make_shared<HostOutcome>(HostOutcome{.exitStatus = 1});
@@ -149,22 +135,22 @@ void AccessLogReader::search()
                                            const QByteArray &output) {
         if (!output.isEmpty())
             outputs->insert(command.name.mid(AccessLogSearch.size()), output);
-        else if (accessStatusOf(outcome) != u"not_found")
+        else if (accessStatusOf(outcome) != Status::NotFound)
             *obstacle = outcome;
     };
     run(std::move(commands), ended, [this, outputs, obstacle] {
         if (obstacle->exitStatus || !outputs->isEmpty())
             m_places = accessLogPlaces(*m_file, *outputs);
-        m_places.empty() ? fail(accessStatusOf(*obstacle), obstacle->reason) : read();
+        m_places.empty() ? fail(accessStatusOf(*obstacle), obstacle->reason) : readPlace();
     });
 }
 
-void AccessLogReader::read()
+void AccessLogReader::readPlace()
 {
     const AccessLogPlace place = m_places.front();
     if (place.isOff) {
         m_places.clear();
-        return fail(u"off"_s, {});
+        return fail(Status::Off, {});
     }
     const bool isSame = place.name() == m_followed.name() && place.formats == m_followed.formats;
     const qint64 forgotten =
@@ -219,35 +205,30 @@ void AccessLogReader::readHost(qint64 budget)
     run(std::move(commands), ended, [this, result, budget] {
         if (result->first.status == HostOutcome::Status::Ok)
             return count(result->second, m_answeredAt, budget);
-        const QString status = accessStatusOf(result->first);
-        fail(status, status == u"failed" ? result->first.reason : m_followed.name());
+        const Status status = accessStatusOf(result->first);
+        fail(status, status == Status::Failed ? result->first.reason : m_followed.name());
     });
 }
 
-void AccessLogReader::run(std::vector<HostCommand> commands, const Output &ended, const std::function<void()> &finished)
+void AccessLogReader::run(std::vector<HostCommand> commands, const Visit::Answered &answered,
+                          const std::function<void()> &finished)
 {
     if (!m_collection)
         m_collection = m_watch.hosts().prepare(accessLogMachineOf(*m_file), commands);
     m_collection->disconnect(this);
-    const auto output = std::make_shared<QByteArray>();
-    connect(m_collection.get(), &HostCollection::output, this,
-            [this, output](const HostCommand &, const QByteArray &chunk) {
-                if (output->isEmpty())
-                    m_answeredAt = m_clock.utc().toMSecsSinceEpoch();
-                output->append(chunk);
-            });
-    connect(m_collection.get(), &HostCollection::ended, this,
-            [output, ended](const HostCommand &command, const HostOutcome &outcome) {
-                ended(command, outcome, std::exchange(*output, {}));
-            });
-    connect(m_collection.get(), &HostCollection::finished, this, finished, Qt::QueuedConnection);
+    connect(
+        m_collection.get(), &HostCollection::output, this, [this] { m_answeredAt = m_clock.utc().toMSecsSinceEpoch(); },
+        Qt::SingleShotConnection);
+    Visit::listen(*m_collection, this, answered);
+    connect(m_collection.get(), &HostCollection::finished, m_visit, finished,
+            Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
     m_collection->runAndStay(std::move(commands));
 }
 
 void AccessLogReader::count(const LogGrowth &growth, qint64 at, qint64 budget)
 {
-    if (!growth.failure.isEmpty())
-        return fail(growth.failure, m_followed.name());
+    if (growth.failure)
+        return fail(*growth.failure, m_followed.name());
     qint64 bytes = 0;
     for (const LogGrowth::Piece &piece : growth.pieces)
         bytes += piece.text.size();
@@ -284,58 +265,47 @@ void AccessLogReader::judge(const AccessFollower::Reading &reading)
     const bool isSilent = now - m_heardAt >= std::max<Milliseconds>(LongestLogSilence, 3 * state->file->interval);
     const bool isAlien = m_countedUntil == 0 && !m_followed.path.isEmpty() && reading.lines >= 10;
     // A single check cannot wait for that.
-    const bool isAbandoned =
-        m_status.isEmpty() && reading.understood > 0 && reading.newest < m_clock.utc().addDays(-2).toMSecsSinceEpoch();
-    QString status = reading.hasGap ? u"sampled"_s : u"read"_s;
+    const bool isAbandoned = m_status == Status::Unread && reading.understood > 0 &&
+                             reading.newest < m_clock.utc().addDays(-2).toMSecsSinceEpoch();
+    Status status = reading.hasGap ? Status::Sampled : Status::Read;
     if (reading.misread > reading.understood || isAlien)
-        status = u"not_understood"_s;
-    else if (reading.newest == 0 && (m_status == u"off" || m_status == u"not_understood"))
+        status = Status::NotUnderstood;
+    else if (reading.newest == 0 && (m_status == Status::Off || m_status == Status::NotUnderstood))
         status = m_status;
     else if (isSilent || isAbandoned || m_follower->saysNothing())
-        status = u"off"_s;
+        status = Status::Off;
     // The configuration may have changed, or another place may be the right one.
-    if ((status == u"off" || status == u"not_understood") && now - m_searchedAt >= LongestLogSilence) {
+    if ((status == Status::Off || status == Status::NotUnderstood) && now - m_searchedAt >= LongestLogSilence) {
         m_places.erase(m_places.begin());
         m_searchedAt = now;
     }
     tell(status, m_followed.name(), !isSilent && !isAbandoned && m_follower->hasOnlyErrors());
 }
 
-void AccessLogReader::fail(const QString &status, const QString &detail)
+void AccessLogReader::fail(Status status, const QString &detail)
 {
-    if (status == u"not_found" && m_places.size() > 1) {
+    if (status == Status::NotFound && m_places.size() > 1) {
         m_places.erase(m_places.begin());
-        return read();
+        return readPlace();
     }
-    m_failures = std::min(m_failures + 1, status == u"no_access" ? 5 : 3);
-    if (status == u"failed") // the collection paces its logins
+    m_failures = std::min(m_failures + 1, status == Status::NoAccess ? 5 : 3);
+    if (status == Status::Failed) // the collection paces its logins
         return tell(status, detail);
     m_places.clear();
     m_collection.reset(); // a new group only counts from the next login
-    const bool hasWorked = m_status == u"read" || m_status == u"sampled";
-    if (m_file->extras->accessLog.file.isEmpty() && !hasWorked) // each refusal of sudo may send a mail
-        m_retryAt = m_clock.now() + 30s * (1 << m_failures);
+    const bool hasWorked = m_status == Status::Read || m_status == Status::Sampled;
+    if (m_file->extras->accessLog.file.isEmpty() && !hasWorked)
+        m_runner.noteRefusal(*this, m_file->targetName(m_file->proxyId()), 30s * (1 << m_failures));
     tell(status, detail);
 }
 
-void AccessLogReader::tell(const QString &status, const QString &detail, bool hasOnlyErrors)
+void AccessLogReader::tell(Status status, const QString &detail, bool hasOnlyErrors)
 {
     m_status = status;
-    m_tell(m_file->targetName(m_file->proxyId()), {u"access"_s,
-                                                   {{u"status"_s, status},
-                                                    {u"onlyErrors"_s, hasOnlyErrors},
-                                                    {u"detail"_s, plainText(m_watch.withoutSecrets(detail), 300)},
-                                                    {u"at"_s, m_clock.utc().toMSecsSinceEpoch()},
-                                                    {u"counts"_s, m_tally->take()}}});
-    end();
-}
-
-void AccessLogReader::end()
-{
-    m_isReading = false;
-    if (m_isWanted || (m_repeats && m_file))
-        m_timer->startAt(m_isWanted ? m_clock.now() : m_begunAt + m_watch.file().interval);
-    Q_EMIT looked();
+    m_visit->release();
+    m_runner.tell(m_file->targetName(m_file->proxyId()),
+                  AccessFact{status, plainText(m_watch.withoutSecrets(detail), 300), hasOnlyErrors,
+                             m_clock.utc().toMSecsSinceEpoch(), m_tally->take()});
 }
 
 } // namespace rollcall

@@ -44,9 +44,9 @@ LogGrowth LogGrowth::ofFile(const QString &path, const LogCursor &cursor, qint64
 {
     const OpenFile file = OpenFile::forReading(path);
     if (!file)
-        return {.failure = errno == EACCES ? u"no_access"_s : u"not_found"_s};
+        return {.failure = errno == EACCES ? AccessFact::Status::NoAccess : AccessFact::Status::NotFound};
     if (!fileStatus(file.descriptor()).value_or(FileStatus()).isRegular)
-        return {.failure = u"not_found"_s};
+        return {.failure = AccessFact::Status::NotFound};
     LogGrowth growth{.zone = QDateTime::currentDateTime().offsetFromUtc() / 60};
     const auto add = [&](const OpenFile &each, const LogCursor &after) {
         const std::optional<Piece> piece = pieceAfter(each, after, most);
@@ -96,7 +96,7 @@ LogGrowth LogGrowth::ofOutput(QByteArrayView output, bool isStamped)
         output = output.sliced(to - from);
     }
     if (growth.hostTime == 0 || growth.pieces.empty())
-        growth.failure = u"failed"_s;
+        growth.failure = AccessFact::Status::Failed;
     return growth;
 }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/ReadFacts.h"
+
 #include <QByteArray>
 #include <QString>
 #include <vector>
@@ -31,7 +33,7 @@ struct LogGrowth
     bool isStamped = false;         ///< no file, but lines that begin with a time and may repeat earlier ones
     qint64 hostTime = 0;            ///< 0: it is this computer
     int zone = 0;                   ///< of the host, in minutes east of UTC
-    QString failure = {};           ///< a status of the topic `access`
+    std::optional<AccessFact::Status> failure = {};
 
     bool isCut() const;
 

@@ -59,7 +59,7 @@ NodeInventory inventoryOfNode(const TargetState &target, const PluginsFact *newe
     node.product = target.settings.product;
     node.hostname = target.hostname.value_or(QString());
     node.role = target.settings.role;
-    node.file = FileSettings::of(target.facts);
+    node.file = target.facts.settingsFile.orEmpty();
     if (!nodeRole(target.settings).isWatchedOnly)
         node.file.file = profileOf(node.product).host.settings.section(u'/', -1);
     if (!target.facts.reachability.isLive())

@@ -2,258 +2,132 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/inspection/ProxyReader.h"
 
-#include "audit/Audit.h"
-#include "audit/AuditInput.h"
-#include "base/Url.h"
-#include "cluster/ProductProfile.h"
-#include "cluster/Roles.h"
-#include "health/rules/ValueTable.h"
+#include "base/PlainText.h"
+#include "cluster/RuleSettings.h"
 #include "health/state/Balancer.h"
-#include "products/ProxyStatistics.h"
-
-#include <QJsonArray>
+#include "watch/inspection/ProxyOutputs.h"
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-namespace {
-
-class ProxyReader
+ProxyReader::ProxyReader(ReaderRunner &runner, LogTails &logs) : WatchReader(runner), m_logs(logs)
 {
-public:
-    explicit ProxyReader(const ClusterState &state) : m_state(state)
-    {
-        for (const Finding &each : state.target(state.file->proxyId()).findings) {
-            if (each.code != Code::ProxyMisconfigured && each.targets.size() == 1 &&
-                familyOf(each.code) != Family::Certificates)
-                m_values[u"failing"_s] = u"true"_s;
-        }
-    }
-
-    QJsonObject read(const QMap<QString, QByteArray> &outputs, const std::optional<ProxyErrors> &errors, qint64 now)
-    {
-        QJsonArray read;
-        if (readConfiguration(QString::fromUtf8(outputs[u"configuration"_s])))
-            read << u"configuration"_s;
-        if (errors) {
-            takeErrors(*errors, now);
-            read << u"log"_s;
-        }
-        if (readHaProxy(outputs[u"state"_s]))
-            read << u"state"_s;
-        judge(m_values);
-        judgeServers();
-        m_result.insert(u"read", read);
-        m_result.insert(u"faults", m_faults);
-        return m_result;
-    }
-
-private:
-    using Values = QMap<QString, QString>;
-    struct Upstream
-    {
-        NginxServer address;
-        QString status; ///< empty: in use
-        const TargetState *node;
-    };
-    static constexpr std::chrono::seconds Recent{120};
-
-    void addServer(const NginxServer &address, const QString &status)
-    {
-        const auto node = std::ranges::find_if(m_state.targets, [&](const TargetStatePtr &each) {
-            return servesUsers(each->settings) &&
-                   (isServerOf(address, *each) || m_state.file->nodes[each->id.index()].proxyName ==
-                                                      QString(address.host + u':' + QString::number(address.port)));
-        });
-        m_servers.push_back({address, status, node == m_state.targets.end() ? nullptr : node->get()});
-        m_hasNodes = m_hasNodes || m_servers.back().node;
-    }
-
-    bool readConfiguration(const QString &text)
-    {
-        HostAnswers answers;
-        answers.addProxy(text);
-        const std::optional<NginxSite> &site = answers.proxy();
-        if (text.isEmpty() || !site)
-            return false;
-        m_values[u"worker_connections"_s] = QString::number(site->workerConnections());
-        const QUrl url = m_state.file->publicUrl.adjusted(QUrl::StripTrailingSlash);
-        const NginxRoute route = site->route(url.host(), url.path() + u'/').value_or(NginxRoute());
-        for (const NginxServer &server : route.servers)
-            addServer(server, server.isDown ? u"down"_s : server.isBackup ? u"backup"_s : QString());
-        // Without any of the nodes, this may be another site.
-        if (!m_hasNodes || !profileOf(m_state.file->product).hasSettingsAudit)
-            return true;
-        for (const AuditRow &row : nginxChecks()) {
-            const auto verdict = row.judge(AuditInput(m_state, answers, Wording()));
-            const QString id = QString::fromLatin1(row.id);
-            m_values[id] = checkResultName(verdict.result);
-            for (const QString &key : verdict.evidence.keys())
-                m_values[id + u'.' + key] = verdict.evidence[key].toVariant().toString();
-        }
-        return true;
-    }
-
-    void takeErrors(const ProxyErrors &errors, qint64 now)
-    {
-        for (const auto &[at, text] : errors)
-            m_errors.emplace(std::max<qint64>(0, now - at) / 1000, text);
-        // What is quoted, and all from the client on, is about a user.
-        static const QRegularExpression personal(uR"(, client: .*| ?"[^"]*"?)"_s);
-        if (m_errors.empty() || m_errors.begin()->first > Recent.count())
-            return;
-        const QString last = QString(m_errors.begin()->second).remove(personal);
-        QSet<qint64> moments; // a scanner comes in one burst, and a crawler asks for pages
-        for (auto each = m_errors.begin(); each != m_errors.upper_bound(Recent.count()); ++each) {
-            if (each->second.section(u", request: "_s, 1).contains(u"/api/") &&
-                QString(each->second).remove(personal).startsWith(last.left(15)))
-                moments << each->first / 5;
-        }
-        m_result.insert(u"lastError", last);
-        m_result.insert(u"lastErrorRecurs", moments.size() >= 3 && m_errors.begin()->first < 45);
-    }
-
-    bool readHaProxy(const QByteArray &output)
-    {
-        const std::optional<BalancerFact> fact = proxy_statistics::parse(output.mid(output.indexOf("\n# pxname") + 1));
-        if (!fact)
-            return false;
-        // The process, or a frontend, has as many connections as it may have.
-        static const QRegularExpression full(
-            uR"((?|\nMaxconn: (\d+)\n(?:.*\n){0,3}CurrConns: \1\n|,FRONTEND,,,(\d+),\d+,\1,))"_s);
-        m_values[u"reached_limit"_s] = full.match(QString::fromUtf8(output)).captured(1);
-        for (const BalancerFact::Server &server : fact->servers) {
-            const QUrl address(u"//"_s + server.address);
-            if (m_state.file->proxy.values.value(u"backend"_s, server.backend) == server.backend)
-                addServer({address.host(), address.port()},
-                          getsNewClients(server) ? QString() : balancerStatus(server));
-        }
-        return true;
-    }
-
-    void judgeServers()
-    {
-        QJsonArray atUrl, unused;
-        std::size_t used = 0;
-        for (const TargetStatePtr &node : std::span(m_state.targets).first(m_state.file->nodes.size())) {
-            if (!countsForUsers(*m_state.file, node->id))
-                continue;
-            const auto own = std::ranges::find(m_servers, node.get(), &Upstream::node);
-            if (own == m_servers.end())
-                judgePort(*node);
-            else if (own->status.isEmpty())
-                ++used;
-            else
-                unused << u"%1 (%2)"_s.arg(node->settings.name, Wording::plain(own->status, 30));
-            // The proxy may reach its nodes over another network than this computer does.
-            const QUrl &url = node->settings.url;
-            if (own != m_servers.end() && own->status.isEmpty() && own->address.host == url.host() &&
-                own->address.port == httpPortOf(url))
-                atUrl << node->settings.name;
-        }
-        m_result.insert(u"unused", unused);
-        m_result.insert(u"atUrl", atUrl);
-        m_result.insert(u"usesAll", used == servingNodeCount(*m_state.file));
-    }
-
-    /// Another port may be meant: if the product has several, or if all nodes have one and it works.
-    void judgePort(const TargetState &node)
-    {
-        const Reachability &reach = node.facts.reachability;
-        if (!reach.isLive() || (reach.beganWhileWatched && m_state.at - reach.answersSince < Recent) ||
-            !node.settings.connectTo.isEmpty() || !profileOf(node.settings.product).trafficPorts.isEmpty() ||
-            !(m_hasNodes || m_values.contains(u"failing"_s)))
-            return;
-        const int port = httpPortOf(node.settings.url);
-        for (const Upstream &server : m_servers) {
-            if (!server.node && isServerOf({server.address.host, port}, node))
-                judge({{u"node"_s, node.settings.name},
-                       {u"node.port"_s, QString::number(port)},
-                       {u"server.port"_s, QString::number(server.address.port)},
-                       {u"server.status"_s, server.status}});
-        }
-    }
-
-    void judge(Values values)
-    {
-        const auto valueOf = [&values](const QString &key) {
-            return values.contains(key) ? std::optional(values[key]) : std::nullopt;
-        };
-        for (const ValueRule &rule : valueRules()) {
-            if (rule.table != proxyKindOf(m_state))
-                continue;
-            values.remove(u"logged"_s);
-            std::optional<QJsonObject> found = rule.evidence(valueOf);
-            const auto old = m_errors.upper_bound(rule.row[u"withinSeconds"].toInt(-1));
-            for (auto error = m_errors.begin(); !found && error != old; ++error) {
-                values[u"logged"_s] = rule.log.match(error->second).captured(1);
-                found = rule.evidence(valueOf);
-            }
-            if (found) {
-                found->insert(u"rule", rule.id);
-                m_faults << *found;
-            }
-        }
-    }
-
-    const ClusterState &m_state;
-    Values m_values;
-    std::vector<Upstream> m_servers;
-    bool m_hasNodes = false;
-    std::multimap<qint64, QString> m_errors; ///< by their age in seconds
-    QJsonArray m_faults;
-    QJsonObject m_result;
-};
-
-} // namespace
-
-QJsonObject readProxy(const ClusterState &state, const QMap<QString, QByteArray> &outputs,
-                      const std::optional<ProxyErrors> &errors, qint64 now)
-{
-    return ProxyReader(state).read(outputs, errors, now);
+    connect(&logs, &LogTails::changed, this, [this] {
+        if (m_visit && !m_logs.awaitsProxy())
+            m_visit->release();
+        else if (!m_visit && !m_target.isEmpty() && m_logs.proxyErrors() != m_errors)
+            report();
+    });
 }
 
-QJsonObject readWay(const ClusterState &state, const QByteArray &output, const QByteArray &before)
+QSet<Code> ProxyReader::symptomsIn(const ClusterState &state) const
 {
-    const auto valueIn = [](const QByteArray &text, const QString &key) {
-        const QByteArray start = '\n' + key.toUtf8() + '=', lines = '\n' + text;
-        const qsizetype at = lines.indexOf(start);
-        return at < 0 ? QByteArray() : lines.mid(at + start.size(), 300).split('\n').front();
-    };
-    // An unknown or slow name, a missing tool, or a machine too busy to try, says nothing of the way.
-    const auto failureIn = [](const QByteArray &result) {
-        return result.startsWith("124 tried") || result.endsWith("No route to host") ? u"timeout"_s
-               : result.endsWith("Connection refused")                               ? u"refused"_s
-                                                                                     : QString();
-    };
-    const QByteArray processes = valueIn(output, u"Processes"_s), listeners = valueIn(output, u"Listeners"_s);
-    if (processes.isEmpty())
-        return {};
-    QJsonObject way{{u"program"_s, proxyKindOf(state) == u"haproxy" ? u"HAProxy"_s : u"nginx"_s},
-                    {u"runs"_s, processes.toInt() > 0}};
-    if (!listeners.isEmpty())
-        way.insert(u"listens", listeners.toInt() > 0);
-    QJsonArray reached;
-    QJsonObject blocked;
-    for (const TargetStatePtr &node : std::span(state.targets).first(state.file->nodes.size())) {
-        const QUrl &url = node->settings.url;
-        const QString key = u"To %1 %2"_s.arg(url.host()).arg(httpPortOf(url));
-        const QByteArray result = valueIn(output, key);
-        const Reachability &reach = node->facts.reachability;
-        if (result.startsWith("0 "))
-            reached << node->settings.name;
-        else if (failureIn(result).isEmpty() || !reach.isLive() || !node->settings.connectTo.isEmpty() ||
-                 (reach.beganWhileWatched && state.at - reach.answersSince < 2 * state.file->interval))
-            continue;
-        else if (failureIn(valueIn(before, key)).isEmpty())
-            way.insert(u"unsure", true);
-        else
-            blocked.insert(node->settings.name, failureIn(result));
+    const TargetState &proxy = state.target(state.file->proxyId());
+    QSet<Code> symptoms;
+    for (const Finding &finding : proxy.findings) {
+        if (finding.severity >= Severity::Warning && familyOf(finding.code) != Family::Certificates)
+            symptoms.insert(finding.code);
     }
-    way.insert(u"reached", reached);
-    way.insert(u"blocked", blocked);
-    return way;
+    const ProxyWay &way = proxy.facts.proxy.orEmpty().way;
+    if (m_hasDoubt || way.isUnsure || !way.blocked.isEmpty() ||
+        std::ranges::any_of(state.findings, [](const Finding &each) { return each.evidence.contains(u"proxyStatus"); }))
+        symptoms.insert(Code::ActivityFailing);
+    return symptoms;
+}
+
+std::vector<WatchReader::Request> ProxyReader::wanted(const ClusterState &state)
+{
+    const ClusterFile &file = *state.file;
+    if (!m_runner.isAgreed() || state.isOffline || !file.hasProxy() || !file.rules->investigate)
+        return {};
+    const HostMachine machine = proxyMachineOf(file);
+    if (machine.login.isEmpty() || proxyKindOf(state) != machine.install.service ||
+        std::ranges::none_of(inspectionCommands(machine), std::bind_front(m_runner.isAgreed(), machine)))
+        return {};
+    const QSet<Code> symptoms = symptomsIn(state);
+    const bool isNews =
+        symptoms != m_symptoms || m_hasDoubt || state.target(file.proxyId()).facts.proxy.orEmpty().way.isUnsure;
+    m_pause = file.interval * (isNews ? 1 : symptoms.isEmpty() ? 20 : 4);
+    if (file.rules->logInterval > Milliseconds::zero())
+        m_pause = std::min(m_pause, file.rules->logInterval);
+    return {{file.targetName(file.proxyId()), m_pause}};
+}
+
+void ProxyReader::forget(const QString &target)
+{
+    m_target.clear();
+    m_runner.tell(target, ProxyFact());
+}
+
+void ProxyReader::read(const QString &target, Visit &visit)
+{
+    const ClusterStatePtr state = m_watch.state();
+    m_target = target;
+    m_visit = &visit;
+    m_symptoms = symptomsIn(*state);
+    m_formerWay = std::exchange(m_outputs, {}).value(WayCommand);
+    m_reason.clear();
+    m_hasDoubt = m_hasRun = false;
+    const HostMachine machine = proxyMachineOf(*state->file);
+    QStringList names;
+    for (const HostCommand &command : inspectionCommands(machine))
+        names << command.name;
+    names.removeAll(InspectionPrefix + u"log"_s);
+    if (m_symptoms.isEmpty())
+        names.removeAll(InspectionPrefix + WayCommand);
+    std::unique_ptr<HostCollection> collection = m_watch.hosts().collect(machine, names);
+    m_asked = std::ssize(collection->commands());
+    visit.run(std::move(collection),
+              [this](const HostCommand &command, const HostOutcome &outcome, const QByteArray &output) {
+                  if (outcome.status == HostOutcome::Status::Ok)
+                      m_outputs.insert(command.name.mid(InspectionPrefix.size()), output);
+                  else
+                      m_reason = outcome.reason;
+                  m_hasRun = m_hasRun || outcome.exitStatus;
+              });
+    m_logs.readProxy(m_symptoms.isEmpty() ? m_pause + state->file->interval : Milliseconds());
+    if (m_logs.awaitsProxy())
+        visit.hold();
+    visit.then([this] { conclude(); });
+}
+
+void ProxyReader::conclude()
+{
+    m_visit = nullptr;
+    const QString configuration = u"configuration"_s;
+    const bool isUnloaded = m_outputs.value(u"reload"_s).startsWith("newer");
+    m_asked -= m_outputs.remove(u"reload"_s);
+    // Until its reload, the proxy goes by the files as they were.
+    if (!isUnloaded)
+        m_loaded = m_outputs.value(configuration);
+    else if (!m_loaded.isEmpty())
+        m_outputs.insert(configuration, m_loaded);
+    if (isUnloaded && m_reason.isEmpty())
+        m_reason = u"its configuration has changed, and has not been reloaded"_s;
+    if (m_hasRun && m_outputs.size() == m_outputs.count(WayCommand)) // nothing could be read
+        m_runner.noteRefusal(*this, m_target, std::chrono::minutes(5));
+    report();
+}
+
+void ProxyReader::report()
+{
+    m_errors = m_logs.proxyErrors();
+    const ClusterStatePtr state = m_watch.state();
+    if (!state->file->hasProxy())
+        return;
+    ProxyFact fact = readProxy(*state, m_outputs, m_errors, m_clock.utc().toMSecsSinceEpoch());
+    // A node may have been restarting at one look.
+    const QByteArray way = m_outputs.value(WayCommand);
+    fact.way = readWay(*state, way, m_runner.repeats() ? m_formerWay : way);
+    const bool hasWay = !fact.way.program.isEmpty();
+    fact.way.wasSilent = hasWay && m_symptoms.contains(Code::ProxyUnreachable);
+    fact.reason = m_reason.isEmpty() ? m_logs.sshFaults().value(m_target) : m_reason;
+    if (fact.reason.isEmpty() && fact.read.size() + (hasWay ? 1 : 0) < m_asked + (m_errors ? 1 : 0))
+        fact.reason = m_outputs.size() < m_asked ? u"no answer in time"_s : u"the output was not understood"_s;
+    for (QString *text : {&fact.reason, &fact.lastError})
+        *text = plainText(m_watch.withoutSecrets(*text), 300);
+    m_runner.tell(m_target, fact);
 }
 
 } // namespace rollcall

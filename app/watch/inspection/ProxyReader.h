@@ -2,19 +2,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/TailFetch.h"
+#include "watch/LogTails.h"
+
+#include <QPointer>
 
 namespace rollcall {
 
-/// What the outputs of the proxy's commands, by their names, and its errors say: which were `read`, the `faults` by the
-/// proxy's rules, the nodes that it asks `atUrl` or leaves `unused`, whether it `usesAll`, its `lastError`, and if that
-/// recurs. The file must have a proxy.
-QJsonObject readProxy(const ClusterState &state, const QMap<QString, QByteArray> &outputs,
-                      const std::optional<ProxyErrors> &errors, qint64 now);
+/// Looks at the proxy over ssh, as far as that is agreed, and tells a ProxyFact.
+class ProxyReader final : public WatchReader
+{
+public:
+    ProxyReader(ReaderRunner &runner, LogTails &logs);
 
-/// What the output of WayCommand says: whether the `program` `runs` and `listens`, the nodes that its machine has
-/// `reached`, and why it is `blocked` from others that answer this computer. Those must also have been blocked
-/// `before`; otherwise the result is `unsure`. Empty if it is no such output.
-QJsonObject readWay(const ClusterState &state, const QByteArray &output, const QByteArray &before);
+    /// Follows a request at the next chance, although no finding is about the proxy.
+    void noteDoubt() { m_hasDoubt = true; }
+
+private:
+    std::vector<Request> wanted(const ClusterState &state) override;
+    void read(const QString &target, Visit &visit) override;
+    void forget(const QString &target) override;
+    QSet<Code> symptomsIn(const ClusterState &state) const;
+    void conclude();
+    void report();
+
+    LogTails &m_logs;
+    QPointer<Visit> m_visit; ///< until it is concluded
+    Milliseconds m_pause{};
+    bool m_hasDoubt = false;
+
+    // Of the last look.
+    QString m_target; ///< empty: there was none
+    QSet<Code> m_symptoms;
+    QMap<QString, QByteArray> m_outputs;
+    QByteArray m_loaded;    ///< the last configuration that the proxy was using
+    QByteArray m_formerWay; ///< the output of WayCommand in the look before
+    QString m_reason;
+    std::optional<ProxyErrors> m_errors; ///< that were last judged
+    qsizetype m_asked = 0;
+    bool m_hasRun = false; ///< a command has run to its end
+};
 
 } // namespace rollcall

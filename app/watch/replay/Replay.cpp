@@ -273,6 +273,11 @@ struct Replay::Private : Replay::Place, recording::Extent
                                                                 .timeout = target.settings.timeout});
         }
         recorded.observation.spec = probe;
+        if (recorded.hasOnlyLogErrors) {
+            auto &told = std::get<LogSurveyFact>(recorded.observation.facts.back());
+            const QJsonObject errors = std::exchange(told, keeper->facts()[id.index()]->logSurvey.orEmpty()).errors;
+            told.errors = errors.isEmpty() ? told.errors : errors;
+        }
         if (listener)
             listener(recorded.observation, target.settings.seriesName(), recorded.observation.outcome.utc);
         keeper->observe(recorded.observation);

@@ -4,6 +4,7 @@
 #include "cluster/ExtraSettings.h"
 #include "health/activities/AccessRound.h"
 #include "health/wording/CoverageWording.h"
+#include "history/recording/TopicCodec.h"
 #include "support/SshServer.h"
 #include "support/WaitFor.h"
 #include "trust/HostAgreement.h"
@@ -147,24 +148,33 @@ CustomLog @DIR@/others.log vhost_combined
         if (!m_reader) {
             if (m_isAgreed)
                 m_agreements.agreeForThisRun(hostAgreementsFor(m_cluster));
-            m_reader =
-                new AccessLogReader(make(m_cluster, {.sshProgram = m_sshd.wrapper(filled("echo >>@DIR@/logins"))}),
-                                    m_clock, {.agreements = &m_agreements},
-                                    [this](const QString &, const InspectionFact &fact) { m_told = fact.result; });
+            Watch &watch = make(m_cluster, {.sshProgram = m_sshd.wrapper(filled("echo >>@DIR@/logins"))});
+            m_runner = std::make_unique<ReaderRunner>(
+                watch, m_clock, Watch::Options{.isOneRound = true, .agreements = &m_agreements},
+                [this](const QString &, const Fact &fact) { m_told = std::get<AccessFact>(fact); });
+            m_reader = &m_runner->add<AccessLogReader>();
+            m_runner->readNow(*m_reader);
         }
         m_told = {};
-        m_reader->readNow();
-        m_clock.advance(0s);
-        EXPECT_TRUE(waitFor([this] { return !m_reader->lookOnce(); }));
-        EXPECT_THAT(QJsonDocument(m_told[u"counts"].toObject()).toJson().toStdString(),
+        m_reader->readAt(m_clock.now());
+        const QString proxy = m_cluster.targetName(m_cluster.proxyId());
+        const bool isRefused = m_runner->isRefused(*m_reader, proxy);
+        EXPECT_TRUE(waitFor([&] {
+            m_clock.advance(0s);
+            return isRefused || !m_runner->isBusy();
+        }));
+        EXPECT_THAT(QJsonDocument(m_told.counts).toJson().toStdString(),
                     testing::Not(testing::ContainsRegex("0\\.0\\.|browser|\\?")));
         Attempts sum;
-        for (const AccessRound &round : AccessRound::allIn(m_told[u"counts"].toObject())) {
+        for (const AccessRound &round : AccessRound::allIn(m_told.counts)) {
             EXPECT_NEAR(double(round.to), double(m_clock.utc().toMSecsSinceEpoch()), 120'000);
             for (const auto &[way, each] : round.ways)
                 sum += each.attempts;
         }
-        return u"%1 %2 %3"_s.arg(m_told[u"status"].toString()).arg(sum.worked).arg(sum.failed()).toStdString();
+        return u"%1 %2 %3"_s.arg(StoredTopic::of(m_told)->values.value(u"status").toString())
+            .arg(sum.worked)
+            .arg(sum.failed())
+            .toStdString();
     }
     void expectCounts()
     {
@@ -212,8 +222,9 @@ CustomLog @DIR@/others.log vhost_combined
     QTcpServer m_node;
     QProcess m_proxy;
     ClusterFile m_cluster = makeFile(1);
+    std::unique_ptr<ReaderRunner> m_runner;
     AccessLogReader *m_reader = nullptr;
-    QJsonObject m_told;
+    AccessFact m_told;
     bool m_isHanging = false;
     int m_lines = 0;
 };
@@ -351,7 +362,7 @@ TEST_F(AccessLog, OfErrorsAloneCountsOnlyARunOfServerErrors)
     m_cluster.extras->accessLog.file = m_sshd.path(u"access.log"_s);
     append(line().replace(" 201 ", " 403 ").repeated(4) + line().replace(" 201 ", " 500 "));
     EXPECT_EQ(read(), "off 0 1");
-    EXPECT_TRUE(m_told[u"onlyErrors"].toBool());
+    EXPECT_TRUE(m_told.hasOnlyErrors);
     append(line().replace(" 201 ", " 502 ").repeated(9));
     EXPECT_EQ(read(), "read 0 9");
     append(line());
@@ -405,7 +416,7 @@ TEST_F(AccessLog, ASingleRoundReadsAtItsBeginning)
     append(line());
     runRound(m_cluster);
     EXPECT_THAT(coverageOf(*m_watch->state()), testing::Contains(Coverage{Aspect::AccessLog}));
-    EXPECT_FALSE(m_watch->findChild<AccessLogReader *>()->lookOnce());
+    EXPECT_FALSE(m_watch->readers().isBusy());
 }
 
 } // namespace

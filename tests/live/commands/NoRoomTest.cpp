@@ -149,9 +149,10 @@ TEST(NoRoom, TheGuideSaysWhatItCannotStoreAndCatchesUp)
         ASSERT_TRUE(RolloutSession::open(cluster, watched.clock, options).ok()) << "no empty journal is in the way";
 
         const auto sick = std::make_shared<TargetState>(*state->targets.front());
-        sick->facts.inspected[GoroutineTopic] = QJsonObject{{u"places"_s, QJsonArray()}, {u"at"_s, u"now"_s}};
+        const QDateTime at = QDateTime::fromString(u"2027-01-02T03:04:05Z"_s, Qt::ISODate);
+        sick->facts.dump = DumpSummary{.total = 1, .places = {QJsonObject()}, .at = at};
         state->targets.front() = sick;
-        const QString dump = options.journal + u".goroutines-node1-now.json"_s;
+        const QString dump = options.journal + u".goroutines-node1-2027-01-02T030405Z.json"_s;
         // Room for a new journal, and for nothing else.
         const qint64 size = QFileInfo(options.journal).size();
         ASSERT_TRUE(QFile::remove(options.journal));

@@ -82,9 +82,9 @@ StackDump onlyDump(const QByteArray &text)
 TEST(LooseFiles, ADumpReadsTheSameInEveryWrapping)
 {
     for (const QString &text : sampleDumps()) {
-        const QJsonObject clean = dumpSummary(onlyDump(text.toUtf8()), {});
-        EXPECT_EQ(clean[u"total"], 4);
-        EXPECT_TRUE(clean[u"places"][0][u"function"].toString().contains(u"Cart"));
+        const DumpSummary clean = dumpSummary(onlyDump(text.toUtf8()), {});
+        EXPECT_EQ(clean.total, 4);
+        EXPECT_TRUE(clean.places[0][u"function"].toString().contains(u"Cart"));
         for (const QByteArray &saved : allWrappings(text)) {
             ReadProgress progress;
             const BundleFacts facts = readBundle(oneFile(saved, u"export.jsonl"_s), progress);

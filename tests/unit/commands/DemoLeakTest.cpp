@@ -11,7 +11,7 @@
 #include "support/FakeHttp.h"
 #include "unit/demo/Client.h"
 #include "watch/Watch.h"
-#include "watch/inspection/GoroutineInspector.h"
+#include "watch/inspection/ReaderRunner.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -134,9 +134,9 @@ TEST_F(DemoLeakTest, ASingleRoundLooksWhenItIsToldTo)
     m_clock.advance(15s);
     EXPECT_EQ(dumpRequests(), 0);
     std::string atEnd;
-    GoroutineInspector &inspector = *m_watch->findChild<GoroutineInspector *>();
-    QObject::connect(&inspector, &Inspector::looked, &inspector, [&] { atEnd = evidenceText(); });
-    ASSERT_TRUE(inspector.lookOnce());
+    ReaderRunner &readers = m_watch->readers();
+    QObject::connect(&readers, &ReaderRunner::idle, &readers, [&] { atEnd = evidenceText(); });
+    readers.lookOnce();
     m_clock.advance(5s);
     EXPECT_THAT(atEnd, testing::HasSubstr("waiting for a plugin"));
 }

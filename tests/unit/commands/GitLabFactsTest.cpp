@@ -33,7 +33,7 @@ protected:
         const FileSettings file = readSettingsFile(*SettingsFormat::named(u"gitlab.rb"_s), settings, Redaction());
         for (int node = 1; node <= roles.size(); ++node) {
             bench->answer(node, u"ping"_s, {identity});
-            bench->answer(node, u"settings"_s, {InspectionFact{SettingsTopic, file.toJson()}});
+            bench->answer(node, u"settings"_s, {file});
         }
     }
     void database(const QString &version, QJsonObject status = {})

@@ -165,7 +165,7 @@ TEST_F(GitLabSteps, JudgesPostgreSqlAndRemovedKeys)
     EXPECT_THAT(page(to(u"18.2.8"_s)), HasSubstr("check-config"));
     const auto set = [this](const QString &key) {
         const FileSettings file{.file = u"gitlab.rb"_s, .isRead = true, .values = {{key, 1}}};
-        bench->answer(1, u"settings"_s, {InspectionFact{SettingsTopic, file.toJson()}});
+        bench->answer(1, u"settings"_s, {file});
     };
     set(u"git_data_dirs.default.path"_s);
     EXPECT_EQ(to(u"18.2.8"_s).plan.decision, Plan::Decision::Refuse);
@@ -180,7 +180,7 @@ TEST_F(GitLabSteps, EveryKeyThat19RemovesRefusesThePlan)
          {u"mattermost_external_url"_s, u"spamcheck.enable"_s, u"gitaly.configuration.git.bin_path"_s,
           u"gitaly.configuration.git.ignore_gitconfig"_s}) {
         const FileSettings file{.file = u"gitlab.rb"_s, .isRead = true, .values = {{key, 1}}};
-        bench->answer(1, u"settings"_s, {InspectionFact{SettingsTopic, file.toJson()}});
+        bench->answer(1, u"settings"_s, {file});
         EXPECT_EQ(to(u"19.0.12"_s).plan.decision == Plan::Decision::Refuse, !key.endsWith(u"gitconfig"))
             << qPrintable(key);
     }

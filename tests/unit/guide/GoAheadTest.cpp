@@ -390,7 +390,7 @@ TEST_F(GoAheadAlone, AServiceThatRunsIsNotSaidToHaveFailedToStart)
     const auto advice = [this] { return stallOf(*bench.rollout, bench.cluster.clock.utc())->details.back().english(); };
     EXPECT_TRUE(advice().startsWith(u"The service was not started"));
     const QJsonObject host{{u"unit"_s, QJsonObject{{u"state"_s, u"running"_s}}}};
-    bench.cluster.bench.answer(1, u"inspection"_s, {InspectionFact{u"host"_s, host}});
+    bench.cluster.bench.answer(1, u"inspection"_s, {HostFact{HostFact::Status::Read, host}});
     pass(1);
     EXPECT_TRUE(advice().startsWith(u"The host says that the service runs.")) << qPrintable(advice());
 }

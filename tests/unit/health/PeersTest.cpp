@@ -443,9 +443,7 @@ TEST(Goroutines, ADumpTellsHowManyBelongToWebSockets)
     load(bench, 1, 200 + 4 * 1500, 1500);
     load(bench, 2, 200, 0);
     EXPECT_EQ(bench.findings(), lines("warning goroutines.above_peers app1"));
-    bench.answer(
-        1, u"inspection"_s,
-        {InspectionFact{u"goroutines"_s, {{u"total"_s, 6200}, {u"ofWebSockets"_s, 6000}, {u"perWebSocket"_s, 4}}}});
+    bench.answer(1, u"inspection"_s, {DumpSummary{.total = 6200, .ofWebSockets = 6000, .perWebSocket = 4}});
     EXPECT_EQ(bench.findings(), lines());
     bench.goroutines(1, 6200);
     EXPECT_EQ(bench.findings(), lines()) << "without a count of WebSockets";

@@ -42,7 +42,7 @@ TEST_F(NodeComparisonTest, SettingsFilesAreComparedWithinARole)
         target.settings.role = node == 2 ? u"gitaly"_s : QString();
         target.facts.config = Boxed<Known<ConfigFact>>();
         const FileSettings file{u"gitlab.rb"_s, true, {{u"a.b"_s, node}, {u"puma.listen"_s, node}}, {}, {7}};
-        target.facts.inspected.insert(SettingsTopic, file.toJson());
+        target.facts.settingsFile = file;
     }
     const CompareSheet sheet = NodeComparison::of(*fixture.state(), u"gitlab"_s);
     EXPECT_EQ(rowIn(sheet.settings, {}), "a.b|!0|!1|differs");

@@ -129,8 +129,8 @@ TEST(GenericProduct, FollowsConnectionsOnlyThroughAProxyThatNamesItsUpstream)
         return product.read(answerTo(probes[probe], FakeHttp::answer(status, "x", head).result));
     };
     const QByteArray header = "X-Upstream: 10.0.0.1:8080\r\n";
-    EXPECT_FALSE(factOf<InspectionFact>(read(0, 200, {})));
-    EXPECT_TRUE(factOf<InspectionFact>(read(0, 200, header)));
+    EXPECT_FALSE(factOf<UpstreamFact>(read(0, 200, {})));
+    EXPECT_TRUE(factOf<UpstreamFact>(read(0, 200, header)));
     EXPECT_EQ(factOf<ProxyConnectionFact>(read(1, 500, header))->hints, QStringList{u"10.0.0.1:8080"_s});
     EXPECT_TRUE(read(1, 502, header).facts.empty());
 }

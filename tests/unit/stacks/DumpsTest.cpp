@@ -53,10 +53,10 @@ TEST(Dumps, HealthyServersAndIdleWebSocketsShowNothing)
     EXPECT_EQ(full.total, 102);
     EXPECT_EQ(labelOf(full.groups.at(0), false), u"waiting for work in jobs.(*SimpleWorker).Run"_s);
     EXPECT_TRUE(stuckEvidence({full}).empty());
-    const QJsonObject busy = dumpSummary(realDump("idle-websockets"), {&full, &full, 300});
-    EXPECT_EQ(busy[u"places"][0][u"excess"], false);
-    EXPECT_EQ(busy[u"ofWebSockets"], 900);
-    EXPECT_EQ(busy[u"perWebSocket"], 3);
+    const DumpSummary busy = dumpSummary(realDump("idle-websockets"), {&full, &full, 300});
+    EXPECT_EQ(busy.places[0][u"excess"], false);
+    EXPECT_EQ(busy.ofWebSockets, 900);
+    EXPECT_EQ(busy.perWebSocket, 3);
     EXPECT_TRUE(placesOf(realDump("idle-websockets"), {&full, &full, 10}).at(0).isExcess) << "their sockets are gone";
 }
 

@@ -128,8 +128,7 @@ TEST_F(BoardCardsTest, AMismatchShowsItsValuesAndLeadsToCompare)
 {
     ClusterFixture fixture = nodes(3).oldVersion(1, u"10.10.1"_s);
     const QJsonObject place{{u"place"_s, u"lock"_s}, {u"waiting"_s, 610}, {u"excess"_s, true}};
-    fixture.target(1).facts.inspected.insert(u"goroutines",
-                                             QJsonObject{{u"total"_s, 900}, {u"places"_s, QJsonArray{place}}});
+    fixture.target(1).facts.dump = DumpSummary{.total = 900, .places = {place}};
     clusters.add(fixture);
     EXPECT_THAT(textOf("boardEvidence"), testing::ContainsRegex("app2.*10.10.1.*app1.*10.11.2"));
     EXPECT_EQ(linkOf("to.compare").page, u"compare"_s);
@@ -150,8 +149,7 @@ TEST_F(BoardCardsTest, ALeakShowsItsGroupsAndLeadsToTheStacksAndARestart)
 {
     ClusterFixture fixture = nodes(3).goroutineLeak(1);
     const QJsonObject place{{u"place"_s, u"lock"_s}, {u"waiting"_s, 610}, {u"onPeer"_s, 2}, {u"excess"_s, true}};
-    fixture.target(1).facts.inspected.insert(u"goroutines",
-                                             QJsonObject{{u"total"_s, 900}, {u"places"_s, QJsonArray{place}}});
+    fixture.target(1).facts.dump = DumpSummary{.total = 900, .places = {place}};
     clusters.add(fixture);
     EXPECT_THAT(textOf("boardEvidence"),
                 testing::ContainsRegex("Waiting for a lock.*610.*peer 2.*Everything else.*290"));

@@ -92,8 +92,7 @@ TEST_F(BoardPartsTest, ThePartThatGoroutinesWaitForIsNotGreen)
 {
     fixture.goroutineLeak(1);
     const QJsonObject place{{u"place"_s, u"files"_s}, {u"waiting"_s, 610}, {u"excess"_s, true}};
-    fixture.target(1).facts.inspected.insert(u"goroutines",
-                                             QJsonObject{{u"total"_s, 900}, {u"places"_s, QJsonArray{place}}});
+    fixture.target(1).facts.dump = DumpSummary{.total = 900, .places = {place}};
     show();
     EXPECT_EQ(chips(), u"database, ok; files, warning"_s);
 }

@@ -487,7 +487,7 @@ TEST_F(TrendsPageTest, ALinkOpensTheStacksThatTheWatchRead)
 {
     fill();
     open();
-    clusters.fixture(key).target(1).facts.inspected = leakInspection(clock.utc());
+    clusters.fixture(key).target(1).facts.dump = leakInspection(clock.utc());
     auto state = std::make_shared<ClusterState>(*clusters.state(key));
     state->targets[1] = std::make_shared<TargetState>(clusters.fixture(key).target(1));
     clusters.publish(key, state);

@@ -208,22 +208,18 @@ TEST(AccessRoutes, TellTheActivity)
 TEST(AccessLogOfErrors, GivesNoShareAndEndsWithItsRun)
 {
     LoggedSite site;
-    const auto tell = [&site](const QString &status) {
+    const auto tell = [&site](AccessFact::Status status) {
         site.now += 15s;
-        return site.ledger.add({{u"status"_s, status},
-                                {u"onlyErrors"_s, true},
-                                {u"at"_s, qint64(site.now.count())},
-                                {u"counts"_s, site.tally.take()}},
-                               TimePoint(site.now), 2);
+        return site.ledger.add({status, {}, true, site.now.count(), site.tally.take()}, TimePoint(site.now), 2);
     };
     for (int i = 0; i < 60; ++i) {
         site.request(i % 6, site.Post, 502);
         if (i % 20 == 19)
-            tell(u"read"_s);
+            tell(AccessFact::Status::Read);
     }
     const WayReading reading = site.ledger.ways().begin()->second.reading();
     EXPECT_TRUE(reading.failing.isProven && reading.hasOnlyErrors);
-    EXPECT_TRUE(tell(u"off"_s));
+    EXPECT_TRUE(tell(AccessFact::Status::Off));
     EXPECT_TRUE(site.ledger.ways().empty());
 }
 

@@ -5,8 +5,8 @@
 #include "products/PostgresStatus.h"
 #include "support/FindingSamples.h"
 #include "unit/health/Bench.h"
-#include "watch/inspection/HostInspector.h"
 #include "watch/inspection/InspectionReaders.h"
+#include "watch/inspection/MachineReader.h"
 #include <gmock/gmock.h>
 
 using namespace Qt::StringLiterals;
@@ -30,7 +30,7 @@ struct ProblemChecks : testing::Test
             if (!read.isEmpty())
                 result.insert(command, read);
         }
-        bench.answer(2, u"inspection"_s, {InspectionFact{u"host"_s, result}});
+        bench.answer(2, u"inspection"_s, {HostFact{HostFact::Status::Read, result}});
     }
     /// The steps for the worst problem.
     std::string advice()
@@ -229,7 +229,8 @@ TEST(ProblemBounds, HoldForEveryFindingOnAThousandNodes)
     const QJsonObject seen{{u"used"_s, 100}, {u"program"_s, u"java"_s}, {u"outOfMemory"_s, true}};
     for (int node = 1; node <= 1000; ++node) {
         problem.blamed.push_back(TargetId{node - 1});
-        bench.answer(node, u"inspection"_s, {InspectionFact{u"host"_s, {{u"disks"_s, seen}, {u"unit"_s, seen}}}});
+        bench.answer(node, u"inspection"_s,
+                     {HostFact{HostFact::Status::Read, {{u"disks"_s, seen}, {u"unit"_s, seen}}}});
     }
     const ClusterStatePtr state = bench.state();
     std::size_t most = 0;
@@ -259,12 +260,12 @@ TEST_F(WatchTest, AHostIsInspectedOnlyDuringAProblemAndEverLessOften)
     make(file).start();
     std::vector<TimePoint> told;
     bool isForgotten = false;
-    HostInspector inspector(*m_watch, m_clock, {.agreements = &m_agreements, .readsLogs = true},
-                            [&](const QString &, const InspectionFact &fact) {
-                                isForgotten = fact.result.isEmpty();
-                                if (!isForgotten)
-                                    told.push_back(m_clock.now());
-                            });
+    ReaderRunner runner(*m_watch, m_clock, {.agreements = &m_agreements}, [&](const QString &, const Fact &fact) {
+        isForgotten = std::get<HostFact>(fact) == HostFact();
+        if (!isForgotten)
+            told.push_back(m_clock.now());
+    });
+    runner.add<MachineReader>();
     m_clock.advance(2min);
     EXPECT_TRUE(told.empty());
     m_replies[hostOf(1)] = FakeHttp::hang();

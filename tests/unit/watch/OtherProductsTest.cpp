@@ -10,7 +10,7 @@
 #include "diagnosis/checks/Checks.h"
 #include "health/wording/CoverageWording.h"
 #include "net/Hang.h"
-#include "watch/inspection/GoroutineInspector.h"
+#include "watch/inspection/GoroutineReader.h"
 
 #include <gmock/gmock.h>
 
@@ -203,7 +203,8 @@ TEST_F(GitLabRoles, ALeakRestartsOnlyItsService)
     make(siteOf(u"gitlab"_s, u"gitaly1:gitaly praefect:praefect second:praefect"_s)).start();
     m_clock.advance(45s);
     EXPECT_THAT(problem(), testing::AllOf(HasSubstr("gitlab-ctl restart praefect"), Not(HasSubstr("proxy"))));
-    m_watch->findChild<GoroutineInspector *>()->lookOnce();
+    m_watch->readers().add<GoroutineReader>();
+    m_watch->readers().lookOnce();
     m_clock.advance(1s);
     EXPECT_GT(m_asked[u"second/debug/pprof/goroutine?"_s], 0);
     EXPECT_GT(m_asked[u"praefect/debug/pprof/goroutine?"_s], 0);

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/inspection/ProxyReader.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/Report.h"
 #include "unit/audit/AuditScenario.h"
+#include "watch/inspection/ProxyOutputs.h"
 
 using namespace Qt::StringLiterals;
 
@@ -17,7 +17,7 @@ struct ProxyReading : testing::Test, AuditScenario
     const QByteArray workers = "512 worker_connections are not enough";
     const QByteArray upload =
         R"(*7 client intended to send too large body: 2000000 bytes, client: 10.1.1.1, server: , request: "POST /api/v4/files?filename=a HTTP/1.1")";
-    QJsonObject seen;
+    ProxyFact seen;
 
     QString faults(const QByteArray &error, const QByteArray &times = "11:59:30")
     {
@@ -29,9 +29,9 @@ struct ProxyReading : testing::Test, AuditScenario
         const std::vector<LogTail> tails = proxyTailsIn(u"proxy"_s, "chat", log, now);
         const ProxyErrors errors = proxyErrorsIn(onOurClock(*indexOfTails(tails, {}), tails, *state()), u"proxy"_s);
         seen = readProxy(*state(), {{u"configuration"_s, nginx.toUtf8()}}, errors, now);
-        bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, seen}});
+        bench.answer(0, u"inspection"_s, {seen});
         QStringList rules;
-        for (const QJsonValue fault : seen.value(u"faults").toArray())
+        for (const QJsonValue fault : std::as_const(seen.faults))
             rules << fault[u"rule"].toString();
         return rules.join(u' ');
     }
@@ -47,9 +47,9 @@ TEST_F(ProxyReading, OnlyRecentWordsOfNginxItselfCount)
 {
     EXPECT_EQ(faults(workers), u"nginx.workers"_s);
     EXPECT_EQ(faults(workers, "11:50:00"), QString());
-    EXPECT_FALSE(seen.contains(u"lastError"));
+    EXPECT_EQ(seen.lastError, QString());
     EXPECT_EQ(faults("*1 open() \"/" + workers + "\" failed, client: 10.1.1.1, request: \"GET /\""), QString());
-    EXPECT_EQ(seen.value(u"lastError"), u"open() failed"_s);
+    EXPECT_EQ(seen.lastError, u"open() failed"_s);
 }
 
 TEST_F(ProxyReading, OnlyRefusalsOfTheApiThatGoOnMayBeThoseOfUsers)
@@ -57,7 +57,7 @@ TEST_F(ProxyReading, OnlyRefusalsOfTheApiThatGoOnMayBeThoseOfUsers)
     const auto recurs = [this](const QByteArray &path, const QByteArray &times) {
         faults("*1 access forbidden by rule, client: 10.1.1.1, server: , request: \"GET " + path + " HTTP/1.1\"",
                times);
-        return seen.value(u"lastErrorRecurs").toBool();
+        return !seen.lastError.isEmpty() && !seen.isErrorPassing;
     };
     EXPECT_TRUE(recurs("/api/v4/users/me", "11:59:20 11:59:35 11:59:50"));
     EXPECT_FALSE(recurs("/api/v4/users/me", "11:59:49 11:59:50 11:59:50 11:59:51")) << "a scanner";
@@ -68,10 +68,9 @@ TEST_F(ProxyReading, OnlyRefusalsOfTheApiThatGoOnMayBeThoseOfUsers)
 TEST_F(ProxyReading, TheProxyIsDownOnlyIfItsMachineShowsThat)
 {
     const auto headline = [this](const QByteArray &output, bool isFresh = true) {
-        QJsonObject way = readWay(*state(), output, {});
-        way.insert(u"whileSilent", isFresh);
-        bench.answer(0, u"inspection"_s,
-                     {InspectionFact{u"proxy"_s, {{u"way"_s, way}, {u"read"_s, QJsonArray{u"configuration"_s}}}}});
+        ProxyWay way = readWay(*state(), output, {});
+        way.wasSilent = isFresh;
+        bench.answer(0, u"inspection"_s, {ProxyFact{.read = {u"configuration"_s}, .way = way}});
         causeOfOutage(NetFailure::Refused);
         return headlineOf(*bench.state(), Wording()).toStdString();
     };
@@ -86,12 +85,12 @@ TEST_F(ProxyReading, ANodeIsBlockedOnlyIfTwoLooksSaySo)
     const QUrl url = state()->targets.front()->settings.url;
     const QByteArray start = u"Processes=2\nTo %1 %2="_s.arg(url.host()).arg(url.port()).toUtf8();
     const QByteArray dropped = start + "124 tried \n";
-    EXPECT_TRUE(readWay(*state(), dropped, start + "0 tried \n").value(u"unsure").toBool());
-    EXPECT_EQ(readWay(*state(), dropped, dropped).value(u"blocked").toObject().size(), 1);
+    EXPECT_TRUE(readWay(*state(), dropped, start + "0 tried \n").isUnsure);
+    EXPECT_EQ(readWay(*state(), dropped, dropped).blocked.size(), 1);
     for (const char *result : {"1 tried bash: line 1: app1: Name or service not known\n", "124 \n"}) {
-        const QJsonObject way = readWay(*state(), start + result, start + result);
-        EXPECT_EQ(way.value(u"blocked").toObject().size(), 0) << result;
-        EXPECT_EQ(way.value(u"reached").toArray().size(), 0) << result;
+        const ProxyWay way = readWay(*state(), start + result, start + result);
+        EXPECT_EQ(way.blocked.size(), 0) << result;
+        EXPECT_EQ(way.reached.size(), 0) << result;
     }
 }
 
@@ -99,8 +98,8 @@ TEST_F(ProxyReading, ABlockedWayToANodeThatAnswersIsNamed)
 {
     const QByteArray dropped = "Processes=2\nTo 10.0.0.2 8065=124 tried \n";
     faults({});
-    seen.insert(u"way", readWay(*state(), dropped, dropped));
-    bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, seen}});
+    seen.way = readWay(*state(), dropped, dropped);
+    bench.answer(0, u"inspection"_s, {seen});
     EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::StartsWith("The proxy cannot connect to app2"));
     const ClusterStatePtr blocked = state();
     const Problem problem = diagnosisOf(*blocked)->problems.at(0);

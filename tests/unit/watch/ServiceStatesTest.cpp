@@ -47,7 +47,7 @@ struct ServiceStates : testing::Test
             if (!read.isEmpty())
                 seen.insert(name, read);
         }
-        bench.answer(1, u"inspection"_s, {InspectionFact{u"host"_s, seen}});
+        bench.answer(1, u"inspection"_s, {HostFact{HostFact::Status::Read, seen}});
     }
     /// The headline; evidence that was found (+), ruled out (-) or is unknown (?); the numbered steps.
     std::string story(NetFailure failure = NetFailure::Refused)
@@ -229,7 +229,7 @@ TEST(Limits, OnlyOneThatHoldsTheProcessBackNowStarvesIt)
         late.latency = std::chrono::seconds(3);
         bench.observe(1, u"schema.version"_s, late);
         bench.answer(1, u"inspection"_s,
-                     {InspectionFact{u"host"_s, {{u"limits"_s, readInspection(u"limits"_s, output, {})}}}});
+                     {HostFact{HostFact::Status::Read, {{u"limits"_s, readInspection(u"limits"_s, output, {})}}}});
         return QJsonDocument(toReport(*bench.state()).value(u"problems").toArray()).toJson().toStdString();
     };
     const QString quota = ServiceStates::recorded(u"cpu-quota.txt"_s);

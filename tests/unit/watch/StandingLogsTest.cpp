@@ -246,7 +246,7 @@ TEST_F(StandingLog, AnOlderErrorIsNoPartOfALaterOutage)
         alarms.take(*index(), {u"app1"_s}, excuses, state, m_clock.utc().toMSecsSinceEpoch());
         excuses.take(state, {});
         EXPECT_FALSE(alarms.drop(excuses));
-        EXPECT_EQ(alarms.of(u"app1"_s).value(u"faults").toArray().size(), 2);
+        EXPECT_EQ(alarms.of(u"app1"_s).faults.size(), 2);
     }
 }
 
@@ -454,7 +454,7 @@ TEST_F(StandingLog, WhatIsPlannedOrSeenFromOutsideIsNoSecondProblem)
         excuses.take(state, {});
         LogAlarms alarms;
         alarms.take(*index(), {}, excuses, *m_watch->state(), m_clock.utc().toMSecsSinceEpoch());
-        return alarms.of(u"app1"_s).value(u"faults").toArray().size();
+        return alarms.of(u"app1"_s).faults.size();
     };
     EXPECT_EQ(faultsAfter({{Code::DatabaseInvalidIndex, Severity::Warning, {}, {}, {}}}, {}), 1);
     EXPECT_EQ(faultsAfter({{Code::DatabaseBlocked, Severity::Warning, {}, {}, {}}}, {}), 0);

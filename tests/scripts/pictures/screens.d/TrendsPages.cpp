@@ -89,7 +89,7 @@ void trendsPages(const MakeStage &make)
         stage->clusters.seriesOfAll = &source;
         ClusterFixture fixture(u"production"_s, 5, stage->clock);
         fixture.file.rules->goroutineThreshold = 1000;
-        fixture.target(3).facts.inspected = leakInspection(stage->clock.utc());
+        fixture.target(3).facts.dump = leakInspection(stage->clock.utc());
         stage->clusters.add(fixture);
         stage->window(size).showPage(u"trends"_s);
         settle();

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/inspection/GoroutineInspector.h"
+#include "watch/inspection/GoroutineReader.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
 #include "stacks/Places.h"
+#include <QTimeZone>
 
 using namespace Qt::StringLiterals;
 
@@ -72,117 +73,93 @@ QString healthyPeerOf(const ClusterState &state, const TargetSettings &like, con
 
 } // namespace
 
-GoroutineInspector::GoroutineInspector(Watch &watch, Clock &clock, bool isAutomatic, Tell tell)
-    : Inspector(&watch),
-      m_watch(watch),
-      m_clock(clock),
-      m_tell(std::move(tell)),
-      m_timer(clock.makeTimer([this] { inspect(); }))
+void GoroutineReader::forgetAllBut(const QStringList &suspects)
 {
-    if (!isAutomatic)
-        return;
-    connect(&watch, &Watch::stateChanged, this, [this] {
-        const ClusterStatePtr state = m_watch.state();
-        if (!state->isFirstSweep && !state->isPaused && !state->isOffline)
-            lookOnce();
-    });
-}
-
-bool GoroutineInspector::lookOnce()
-{
-    if (m_visits.empty() && suspectsOf(*m_watch.state()).isEmpty())
-        return false;
-    m_timer->startAt(m_clock.now());
-    return true;
-}
-
-void GoroutineInspector::forgetAllBut(const QStringList &suspects)
-{
-    for (auto &[name, visit] : m_visits) {
-        if (visit.told.isEmpty() || suspects.contains(name))
+    for (auto &[name, node] : m_nodes) {
+        if (node.told == DumpSummary() || suspects.contains(name))
             continue;
         // What was learnt about its connections stays, or the false alarm would return.
-        QJsonObject learnt = std::exchange(visit.told, {});
-        for (const auto key : {"places"_L1, "failure"_L1, "peer"_L1})
-            learnt.remove(key);
-        visit.dump = {};
-        visit.dueAt = TimePoint::min();
-        visit.pause = Pause;
-        m_tell(name, {GoroutineTopic, learnt});
+        const DumpSummary told = std::exchange(node, {.freeAt = node.freeAt}).told;
+        m_runner.tell(name, DumpSummary{.total = told.total,
+                                        .ofWebSockets = told.ofWebSockets,
+                                        .perWebSocket = told.perWebSocket,
+                                        .at = told.at});
     }
     if (suspects.isEmpty())
-        std::erase_if(m_visits, [this](const auto &each) { return each.second.freeAt <= m_clock.now(); });
+        std::erase_if(m_nodes, [this](const auto &each) { return each.second.freeAt <= m_clock.now(); });
 }
 
-void GoroutineInspector::inspect()
+std::vector<WatchReader::Request> GoroutineReader::wanted(const ClusterState &state)
 {
     if (m_fetch)
-        return;
-    const ClusterStatePtr state = m_watch.state();
-    const QStringList suspects = suspectsOf(*state);
+        return {Request()};
+    const QStringList suspects = suspectsOf(state);
     forgetAllBut(suspects);
-    const TimePoint now = m_clock.now();
-    QStringList asked;
+    m_due.clear();
     TargetSettings like;
     // Where many nodes are sick at once, the first ones tell why.
     for (const QString &name : suspects.mid(0, 3 * MostNodesAtOnce)) {
-        if (now < std::max(m_visits[name].freeAt, m_visits[name].dueAt) || asked.size() == MostNodesAtOnce)
+        if (m_clock.now() < std::max(m_nodes[name].freeAt, m_nodes[name].dueAt) || m_due.size() == MostNodesAtOnce)
             continue;
-        const TargetState *node = inspectedNode(*state, name);
-        if (node && (asked.isEmpty() || arePeers(node->settings, like))) {
+        const TargetState *node = inspectedNode(state, name);
+        if (node && (m_due.isEmpty() || arePeers(node->settings, like))) {
             like = node->settings;
-            asked.append(name);
+            m_due.append(name);
         }
     }
-    if (asked.isEmpty()) {
-        Q_EMIT looked();
-        return;
-    }
-    m_peer = healthyPeerOf(*state, like, suspects);
-    if (!m_peer.isEmpty() && now >= m_visits[m_peer].freeAt)
-        asked.append(m_peer);
-    for (const QString &name : std::as_const(asked))
-        m_visits[name].freeAt = now + Pause;
-    m_fetch =
-        std::make_unique<DumpFetch>(m_watch.bundleSource(), asked, false, state->file->timeout, [this] { conclude(); });
-    if (m_fetch->isDone())
-        conclude();
+    if (m_due.isEmpty())
+        return {};
+    m_peer = healthyPeerOf(state, like, suspects);
+    return {{.askedFor = TimePoint::min()}};
 }
 
-void GoroutineInspector::conclude()
+void GoroutineReader::read(const QString &, Visit &visit)
+{
+    if (!m_peer.isEmpty() && m_clock.now() >= m_nodes[m_peer].freeAt)
+        m_due.append(m_peer);
+    for (const QString &name : std::as_const(m_due))
+        m_nodes[name].freeAt = m_clock.now() + Pause;
+    m_fetch = std::make_unique<DumpFetch>(m_watch.bundleSource(), m_due, false, m_watch.file().timeout,
+                                          [&visit] { visit.release(); });
+    if (!m_fetch->isDone())
+        visit.hold();
+    visit.then([this] { conclude(); });
+}
+
+void GoroutineReader::conclude()
 {
     auto readings = std::move(m_fetch->readings);
     m_fetch.reset();
     if (const auto peer = readings.extract(m_peer))
-        m_visits[m_peer].dump = std::move(peer.mapped().dump);
+        m_nodes[m_peer].dump = std::move(peer.mapped().dump);
     const ClusterStatePtr state = m_watch.state();
     for (auto &[name, reading] : readings) {
         if (const TargetState *node = inspectedNode(*state, name))
             judge(*node, std::move(reading));
     }
-    Q_EMIT looked();
 }
 
-void GoroutineInspector::judge(const TargetState &node, DumpFetch::Reading reading)
+void GoroutineReader::judge(const TargetState &node, DumpFetch::Reading reading)
 {
-    Visit &visit = m_visits[node.settings.name];
-    visit.dueAt = m_clock.now() + visit.pause;
-    visit.pause = std::min(2 * visit.pause, 16 * Pause);
+    Dumped &own = m_nodes[node.settings.name];
+    own.dueAt = m_clock.now() + own.pause;
+    own.pause = std::min(2 * own.pause, 16 * Pause);
     if (reading.dump.groups.empty()) {
-        visit.told.insert(u"failure", reading.failure); // earlier evidence stays
+        own.told.failure = reading.failure; // earlier evidence stays
     } else {
         const auto lastOf = [this](const QString &name) {
-            const auto found = m_visits.find(name);
-            return found == m_visits.end() || found->second.dump.groups.empty() ? nullptr : &found->second.dump;
+            const auto found = m_nodes.find(name);
+            return found == m_nodes.end() || found->second.dump.groups.empty() ? nullptr : &found->second.dump;
         };
         const MetricsFact *metrics = current(node.facts.metrics);
-        visit.told = dumpSummary(
+        own.told = dumpSummary(
             reading.dump, {lastOf(node.settings.name), lastOf(m_peer), metrics ? metrics->websockets : std::nullopt});
-        visit.told.insert(u"at", m_clock.utc().toString(Qt::ISODate));
-        visit.told.insert(u"peer", m_peer);
-        visit.dump = std::move(reading.dump);
+        own.told.at =
+            QDateTime::fromSecsSinceEpoch(m_clock.utc().toSecsSinceEpoch(), QTimeZone::utc()); // as it is recorded
+        own.told.peer = m_peer;
+        own.dump = std::move(reading.dump);
     }
-    m_tell(node.settings.name, {GoroutineTopic, visit.told});
+    m_runner.tell(node.settings.name, own.told);
 }
 
 } // namespace rollcall
