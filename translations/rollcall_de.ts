@@ -5448,10 +5448,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
 <context>
     <name>TimeComparison</name>
     <message>
-        <source>not stored</source>
-        <translation>nicht gespeichert</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>Änderung</translation>
     </message>
@@ -5476,16 +5472,24 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Es fehlen Änderungen aus Zeiten ohne Überwachung durch Rollcall und solche, die älter als %1 Tage sind.</translation>
     </message>
     <message>
-        <source>This list has no values of settings. To compare them, make a bundle before and after a change.</source>
-        <translation>Diese Liste enthält keine Werte von Einstellungen. Um sie zu vergleichen, erstellen Sie vor und nach einer Änderung ein Bundle.</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>Nur die letzten %1 Änderungen sind aufgeführt.</translation>
     </message>
     <message>
         <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
         <translation>Während Rollcall überwacht hat, wurden weder Versionen noch Plugins oder Einstellungen geändert. Der Verlauf reicht höchstens %1 Tage zurück.</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>verborgen</translation>
+    </message>
+    <message>
+        <source>hidden, changed</source>
+        <translation>verborgen, geändert</translation>
+    </message>
+    <message>
+        <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
+        <translation>Werte, die geheim oder personenbezogen sein können, sind verborgen, ebenso Listen und lange Texte.</translation>
     </message>
 </context>
 <context>
@@ -9642,20 +9646,12 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Erledigen, was die Upgrade-Hinweise vorab verlangen</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
-        <translation>Sind unter System Console &gt; Environment &gt; High Availability alle Server grün?</translation>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers of one version?</source>
+        <translation>Haben unter System Console &gt; Environment &gt; High Availability alle Server mit derselben Version denselben Config File Hash?</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
-        <translation>Sind unter System Console &gt; Environment &gt; High Availability die anderen Server grün?</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
-        <translation>Haben unter System Console &gt; Environment &gt; High Availability alle Server mit derselben Version dieselbe Config File MD5?</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
-        <translation>Haben unter System Console &gt; Environment &gt; High Availability alle Server dieselbe Config File MD5?</translation>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers?</source>
+        <translation>Haben unter System Console &gt; Environment &gt; High Availability alle Server denselben Config File Hash?</translation>
     </message>
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability show {nodes} in green?</source>
@@ -13840,10 +13836,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>the check of {nodes} did not finish in time</source>
         <translation>die Prüfung von {nodes} wurde nicht rechtzeitig abgeschlossen</translation>
-    </message>
-    <message>
-        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
-        <translation>Die lesbaren Einstellungen unterscheiden sich nur in den eigenen Adressen und Ordnern der Knoten. Geheimnisse lassen sich nicht vergleichen.</translation>
     </message>
     <message>
         <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
@@ -21056,6 +21048,22 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>At that time: {value}</source>
         <translation>Zu diesem Zeitpunkt: {value}</translation>
     </message>
+    <message>
+        <source>The readable settings are equal, apart from each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>Die lesbaren Einstellungen sind gleich, abgesehen von den eigenen Adressen und Ordnern der Knoten. Geheimnisse lassen sich nicht vergleichen.</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, and the settings were not read: either one differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>der Konfigurations-Hash weicht auf {nodes} ab{cut}, und die Einstellungen wurden nicht gelesen: Entweder unterscheidet sich eine, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each of the other servers?</source>
+        <translation>Steht unter System Console &gt; Environment &gt; High Availability für jeden der anderen Server eine grüne Zeile?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
+        <translation>Steht unter System Console &gt; Environment &gt; High Availability für jeden Server genau eine grüne Zeile?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22416,6 +22424,13 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>File (mode 0600)</source>
         <translation>Datei (Modus 0600)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterMarks</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>

@@ -5448,10 +5448,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
 <context>
     <name>TimeComparison</name>
     <message>
-        <source>not stored</source>
-        <translation>no guardado</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>Cambio</translation>
     </message>
@@ -5476,16 +5472,24 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Faltan los cambios hechos mientras Rollcall no supervisaba y los de hace más de %1 días.</translation>
     </message>
     <message>
-        <source>This list has no values of settings. To compare them, make a bundle before and after a change.</source>
-        <translation>Esta lista no incluye los valores de los ajustes. Para compararlos, cree un paquete antes y después de un cambio.</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>Solo se muestran los últimos %1 cambios.</translation>
     </message>
     <message>
         <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
         <translation>No cambió ninguna versión, plugin ni ajuste mientras Rollcall vigilaba. El historial abarca %1 días como máximo.</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>oculto</translation>
+    </message>
+    <message>
+        <source>hidden, changed</source>
+        <translation>oculto, modificado</translation>
+    </message>
+    <message>
+        <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
+        <translation>Se ocultan los valores que pueden ser secretos o personales, así como las listas y los textos largos.</translation>
     </message>
 </context>
 <context>
@@ -10163,20 +10167,12 @@ Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; 
         <translation>Hacer los preparativos que piden las notas de actualización</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
-        <translation>¿Aparecen todos los servidores en verde en System Console &gt; Environment &gt; High Availability?</translation>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers of one version?</source>
+        <translation>¿Aparece el mismo Config File Hash para todos los servidores de una misma versión en System Console &gt; Environment &gt; High Availability?</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
-        <translation>¿Aparecen los demás servidores en verde en System Console &gt; Environment &gt; High Availability?</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
-        <translation>¿Aparece el mismo Config File MD5 para todos los servidores de una misma versión en System Console &gt; Environment &gt; High Availability?</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
-        <translation>¿Aparece el mismo Config File MD5 para todos los servidores en System Console &gt; Environment &gt; High Availability?</translation>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers?</source>
+        <translation>¿Aparece el mismo Config File Hash para todos los servidores en System Console &gt; Environment &gt; High Availability?</translation>
     </message>
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability show {nodes} in green?</source>
@@ -13840,10 +13836,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>the check of {nodes} did not finish in time</source>
         <translation>la comprobación de {nodes} no terminó a tiempo</translation>
-    </message>
-    <message>
-        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
-        <translation>Los ajustes legibles solo difieren en las direcciones y carpetas propias de cada nodo. Los secretos no se pueden comparar.</translation>
     </message>
     <message>
         <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
@@ -21056,6 +21048,22 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>At that time: {value}</source>
         <translation>En ese momento: {value}</translation>
     </message>
+    <message>
+        <source>The readable settings are equal, apart from each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>Los ajustes legibles son iguales, salvo las direcciones y carpetas propias de cada nodo. Los secretos no se pueden comparar.</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, and the settings were not read: either one differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>el hash de configuración difiere en {nodes}{cut} y no se han leído los ajustes: o difiere alguno, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each of the other servers?</source>
+        <translation>¿Hay una fila verde por cada uno de los demás servidores en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
+        <translation>¿Hay exactamente una fila verde por cada servidor en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22416,6 +22424,13 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>File (mode 0600)</source>
         <translation>Archivo (modo 0600)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterMarks</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>

@@ -5448,10 +5448,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
 <context>
     <name>TimeComparison</name>
     <message>
-        <source>not stored</source>
-        <translation>non conservé</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>Changement</translation>
     </message>
@@ -5476,16 +5472,24 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Il manque les changements faits quand Rollcall ne surveillait pas, et ceux de plus de %1 jours.</translation>
     </message>
     <message>
-        <source>This list has no values of settings. To compare them, make a bundle before and after a change.</source>
-        <translation>Cette liste ne contient pas les valeurs des paramètres. Pour les comparer, créez une archive de diagnostic avant et après un changement.</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>Seuls les %1 derniers changements sont listés.</translation>
     </message>
     <message>
         <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
         <translation>Aucune version, aucun plugin ni aucun paramètre n’a changé pendant que Rollcall surveillait. L’historique remonte à %1 jours au plus.</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>masqué</translation>
+    </message>
+    <message>
+        <source>hidden, changed</source>
+        <translation>masqué, modifié</translation>
+    </message>
+    <message>
+        <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
+        <translation>Les valeurs qui peuvent être secrètes ou personnelles sont masquées, tout comme les listes et les textes longs.</translation>
     </message>
 </context>
 <context>
@@ -10163,20 +10167,12 @@ Pas de ligne récente&#xa0;: le mode cluster est désactivé, ou le nœud utilis
         <translation>Remplir les prérequis des notes de mise à niveau</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
-        <translation>Tous les serveurs sont-ils en vert dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers of one version?</source>
+        <translation>Tous les serveurs d’une même version ont-ils le même Config File Hash dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
-        <translation>Les autres serveurs sont-ils en vert dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
-        <translation>Tous les serveurs d’une même version ont-ils le même Config File MD5 dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
-        <translation>Tous les serveurs ont-ils le même Config File MD5 dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers?</source>
+        <translation>Tous les serveurs ont-ils le même Config File Hash dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
     </message>
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability show {nodes} in green?</source>
@@ -13840,10 +13836,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>the check of {nodes} did not finish in time</source>
         <translation>la vérification de {nodes} ne s’est pas terminée à temps</translation>
-    </message>
-    <message>
-        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
-        <translation>Les paramètres lisibles ne diffèrent que par les adresses et dossiers propres à chaque nœud. Les secrets ne peuvent pas être comparés.</translation>
     </message>
     <message>
         <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
@@ -21056,6 +21048,22 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>At that time: {value}</source>
         <translation>À ce moment-là : {value}</translation>
     </message>
+    <message>
+        <source>The readable settings are equal, apart from each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>Les paramètres lisibles sont identiques, hormis les adresses et dossiers propres à chaque nœud. Les secrets ne peuvent pas être comparés.</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, and the settings were not read: either one differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, et les paramètres n’ont pas été lus&#xa0;: soit l’un d’eux diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each of the other servers?</source>
+        <translation>Y a-t-il une ligne verte pour chacun des autres serveurs dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
+        <translation>Y a-t-il exactement une ligne verte par serveur dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22416,6 +22424,13 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>File (mode 0600)</source>
         <translation>Fichier (mode 0600)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterMarks</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
     </message>
 </context>
 <context>

@@ -5427,10 +5427,6 @@ Or, after step 1 and mmctl auth login:</source>
 <context>
     <name>TimeComparison</name>
     <message>
-        <source>not stored</source>
-        <translation>保存なし</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>変更</translation>
     </message>
@@ -5455,16 +5451,24 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>Rollcallが監視していない間の変更と、%1日より前の変更は含まれません。</translation>
     </message>
     <message>
-        <source>This list has no values of settings. To compare them, make a bundle before and after a change.</source>
-        <translation>この一覧に設定の値は含まれません。比較するには、変更の前後にバンドルを作成してください。</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>最新の%1件の変更のみ表示しています。</translation>
     </message>
     <message>
         <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
         <translation>Rollcall の監視中にバージョン、プラグイン、設定の変更はありませんでした。対象は最大で過去 %1 日間です。</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>非表示</translation>
+    </message>
+    <message>
+        <source>hidden, changed</source>
+        <translation>非表示（変更あり）</translation>
+    </message>
+    <message>
+        <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
+        <translation>シークレットや個人情報の可能性がある値、リスト、長いテキストは表示されません。</translation>
     </message>
 </context>
 <context>
@@ -9984,19 +9988,11 @@ No fresh row: clustering is off, or it uses another database; an address that th
         <translation>アップグレードノートの事前作業を実施</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
-        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、全サーバーが緑で表示されていますか？</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
-        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、他のサーバーが緑で表示されていますか？</translation>
-    </message>
-    <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers of one version?</source>
         <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、同一バージョンの全サーバーの設定ファイルMD5が一致していますか？</translation>
     </message>
     <message>
-        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File Hash for all servers?</source>
         <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、全サーバーの設定ファイルMD5が一致していますか？</translation>
     </message>
     <message>
@@ -13644,10 +13640,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>the check of {nodes} did not finish in time</source>
         <translation>{nodes} のチェックが時間内に完了しませんでした</translation>
-    </message>
-    <message>
-        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
-        <translation>読み取れる設定の違いは、各ノード固有のアドレスとフォルダーだけです。シークレットは比較できません。</translation>
     </message>
     <message>
         <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
@@ -20821,6 +20813,22 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>At that time: {value}</source>
         <translation>その時点の状況: {value}</translation>
     </message>
+    <message>
+        <source>The readable settings are equal, apart from each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>読み取れる設定は、各ノード固有のアドレスとフォルダーを除いて同じです。シークレットは比較できません。</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, and the settings were not read: either one differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>{nodes}の設定ハッシュが異なります{cut}が、設定は読み取れていません。設定が異なるか、ハッシュがノード起動時のままです（Mattermost 12.1より前で発生）</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each of the other servers?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」に、他の各サーバーの緑の行が1行ずつありますか？</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」に、各サーバーの緑の行がちょうど1行ずつありますか？</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22174,6 +22182,13 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>File (mode 0600)</source>
         <translation>ファイル（モード0600）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterMarks</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>

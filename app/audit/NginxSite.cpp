@@ -273,7 +273,7 @@ bool isServerOf(const NginxServer &server, const TargetState &node)
     if (server.port != port)
         return false;
     const QStringList names{url.host(), node.settings.name, node.facts.peerAddress, node.hostname.value_or(u""_s),
-                            node.gossipAddress.value_or(u""_s).section(u':', 0, 0)};
+                            node.gossipAddress.value_or(u""_s)};
     return !server.host.isEmpty() && names.contains(server.host, Qt::CaseInsensitive);
 }
 

@@ -73,7 +73,8 @@ QString differenceTables(const InventoryComparison &comparison)
         text += u'\n' +
                 (kind == Kind::Plugin || kind == Kind::Licence ? QString(comparedKindName(kind) + u' ') : QString());
         text += Wording::plain(key, 300) +
-                (key == u"configHash" ? " (a setting that cannot be read differs)\n"_L1 : "\n"_L1);
+                (key == u"configHash" ? " (a masked setting differs; before 12.1, it may only date from a start)\n"_L1
+                                      : "\n"_L1);
         qsizetype width = 0;
         for (const auto &[value, nodes] : rows)
             width = std::max(width, firstOf(nodes, 6).size());

@@ -87,8 +87,11 @@ QByteArray DemoNode::statusRow() const
         m_life.release().isSince(9, 0)
             ? QByteArray("\",\"schema_version\":\"" + QByteArray::number(m_life.release().migrations().rbegin()->first))
             : QByteArray();
+    const QByteArray port = m_life.release().isRecorded()
+                                ? QByteArray()
+                                : QByteArray(':' + QByteArray::number(m_world.gossip ? gossipPort() : 8074));
     return "{\"id\":\"" + m_clusterId + "\",\"version\":\"" + version() + schema + "\",\"config_hash\":\"" +
-           m_config.configHash() + "\",\"ipaddress\":\"" + clusterAddress().toString().toLatin1() +
+           m_config.configHash() + "\",\"ipaddress\":\"" + clusterAddress().toString().toLatin1() + port +
            "\",\"hostname\":\"" + hostname() + "\"}";
 }
 
@@ -477,8 +480,8 @@ void DemoNode::remove(Trouble trouble)
         newLife(25min);
     } else if (trouble == Trouble::GossipSilent) {
         reopenGossip();
-    } else if (trouble == Trouble::ConfigNotCopied) {
-        m_config.reload();
+    } else if (trouble == Trouble::ConfigNotCopied && isUp()) {
+        m_config.readFile(); // as after a restart, which also renews its hash
     }
     m_life.noteRotation();
 }

@@ -125,6 +125,11 @@ Result<void> NodeConfig::changeSetting(const QString &key, const QString &value)
     return {};
 }
 
+void NodeConfig::readFile()
+{
+    m_atStart = m_inForce = configFile();
+}
+
 void NodeConfig::reload()
 {
     if (m_node.isUp())
@@ -145,8 +150,10 @@ QByteArray NodeConfig::clientConfigHash() const
 
 QByteArray NodeConfig::configHash() const
 {
-    const QByteArray changes =
-        written(settingsInForce()) + (m_node.has(Trouble::ConfigMismatchMasked) ? " masked" : "");
+    const Release &release = m_node.life().release();
+    const bool isOfStart = !release.isRecorded() && !release.isSince(12, 1);
+    const QByteArray changes = written(isOfStart ? m_atStart : settingsInForce()) +
+                               (m_node.has(Trouble::ConfigMismatchMasked) ? " masked" : "");
     const RecordedHashes *const known = hashesOf(m_node.version());
     return known && changes.isEmpty() ? QByteArray(known->config) : digest("config " + m_node.version() + changes);
 }

@@ -27,7 +27,8 @@ public:
     QByteArray clientConfigHash() const;
     QByteArray configHash() const;
     bool isOverThreshold() const;
-    void readFile() { m_inForce = configFile(); }
+    /// At its start.
+    void readFile();
     bool isFilePending() const { return m_inForce != configFile(); }
 
 private:
@@ -41,6 +42,7 @@ private:
     SharedState &m_world;
     Settings m_file;
     Settings m_inForce;
+    Settings m_atStart;
 };
 
 } // namespace rollcall::demo

@@ -151,9 +151,13 @@ Diagnosis worstFirst(Diagnosis unsorted)
         const bool isFelt = problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing) ||
                             (!problem.witnesses.empty() && !problem.part->isBackground &&
                              familyOf(problem.cause().code) != Family::Logs);
+        // Of the ways in which nodes disagree, the one that concerns most of them hurts most.
+        const Rank rank = entryOf(problem.cause().code).rank;
+        const bool isDisagreement = rank >= Rank::Version && rank <= Rank::Split;
         return std::tuple(-int(problem.severity), isOver(problem.cause()),
                           int(problem.cause().evidence[u"quietMs"].toDouble() / 86'400'000), !isFelt,
-                          !problem.cause().evidence.contains("dependency"_L1), entryOf(problem.cause().code).rank);
+                          !problem.cause().evidence.contains("dependency"_L1), isDisagreement ? Rank::Version : rank,
+                          isDisagreement ? -std::ssize(problem.affected()) : 0, rank);
     });
     Diagnosis sorted;
     std::vector<int> places(order.size());

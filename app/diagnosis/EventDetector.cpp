@@ -48,7 +48,7 @@ void EventDetector::takeTarget(const TargetState &target, qint64 at)
     takePlugins(target, last, at);
 }
 
-/// The hash tells at once that something changed; the next reading of the settings tells what.
+/// A hash that moves tells at once that something changed; the next reading of the settings tells what.
 void EventDetector::takeSettings(const TargetState &target, Last &last, qint64 at)
 {
     constexpr qint64 LongestDelay = 120'000;
@@ -66,9 +66,9 @@ void EventDetector::takeSettings(const TargetState &target, Last &last, qint64 a
     const qint64 unread = (m_now - std::exchange(last.settingsAt, target.facts.config->at)) / Milliseconds(1);
     const qint64 hashedAt = std::exchange(last.hashChangedAt, 0);
     const SettingChanges changes = SettingChanges::between(std::exchange(last.settings, *config), *config);
-    const HistoryEvent event{hashedAt > 0 && at - hashedAt < LongestDelay ? hashedAt : at,
-                             HistoryEvent::Kind::ConfigChange, target.settings.seriesName(), changes.facts,
-                             target.configHash ? 0 : at - unread};
+    const bool isDated = hashedAt > 0 && at - hashedAt < LongestDelay;
+    const HistoryEvent event{isDated ? hashedAt : at, HistoryEvent::Kind::ConfigChange, target.settings.seriesName(),
+                             changes.facts, isDated ? 0 : at - unread};
     if (!changes.facts.isEmpty())
         m_events.push_back(event);
     for (const auto &[plugin, isEnabled] : changes.plugins.asKeyValueRange())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/OpenQuestions.h"
 #include "diagnosis/Blame.h"
+#include "health/activities/ActivityLedger.h"
 #include <algorithm>
 #include <set>
 
@@ -48,6 +49,14 @@ bool isRetried(const TargetState &target)
         const auto spec = target.facts.specs.find(entry.first);
         return !entry.second.isSure && spec != target.facts.specs.end() && spec->second->isThorough;
     });
+}
+
+double countedFailures(const ClusterState &state)
+{
+    double failed = 0;
+    for (std::size_t i = 0; state.activities && i < state.activities->ways.size(); ++i)
+        failed += state.activities->ways[i].total.failed();
+    return failed;
 }
 
 bool doHashesDiffer(const ClusterState &state, const Finding &mismatch)

@@ -20,5 +20,7 @@ TimePoint reportedAt(const TargetState &target);
 bool isRetried(const TargetState &target);
 /// Whether the live nodes that a `config.mismatch` compared still have different hashes.
 bool doHashesDiffer(const ClusterState &state, const Finding &mismatch);
+/// Users' failed attempts since the watch began.
+double countedFailures(const ClusterState &state);
 
 } // namespace rollcall

@@ -88,9 +88,7 @@ bool isStillUnwell(const ClusterState &state, const Finding &finding)
 {
     return isOfAnswers(finding.code) && std::ranges::any_of(finding.targets, [&](TargetId id) {
                const TargetFacts &facts = state.target(id).facts;
-               // Something worse decides by itself when the outage is over.
-               return state.file->isNode(id) && state.target(id).state == stateOf(finding.severity) &&
-                      facts.reachability.beganWhileWatched &&
+               return state.file->isNode(id) && facts.reachability.beganWhileWatched &&
                       (!facts.health || facts.health->at < facts.reachability.answersSince) && !isUrlWell(facts);
            });
 }
@@ -104,14 +102,6 @@ Milliseconds holdOf(const Finding &finding, const ClusterFile &file)
     if (finding.code == Code::ComponentFailed && finding.targets.size() > 1)
         return Milliseconds::zero();
     return isOfAnswers(finding.code) ? secondAttempt(file) : file.retryAfter;
-}
-
-double countedFailures(const ClusterState &state)
-{
-    double failed = 0;
-    for (std::size_t i = 0; state.activities && i < state.activities->ways.size(); ++i)
-        failed += state.activities->ways[i].total.failed();
-    return failed;
 }
 
 } // namespace
@@ -324,13 +314,21 @@ void Stabilizer::endTracks(const ClusterState &state)
     bool isAnyEnding = false; // what heals at the same time ends in one step
     m_outagesAskedAt = TimePoint::max();
     m_ailing.clear();
+    const auto isToldOtherwise = [this](const Finding &waiting) {
+        return std::ranges::any_of(m_tracks, [&waiting](const auto &each) {
+            const Track &other = each.second;
+            return other.isThere && other.isTold && other.finding.severity > waiting.severity &&
+                   other.finding.targets == waiting.targets;
+        });
+    };
     for (auto &[key, track] : m_tracks) {
         if (track.isThere && track.isTold && isOutage(key.code))
             m_outagesAskedAt =
                 std::min(m_outagesAskedAt, lastRun(state.target(track.finding.targets.front()), &ProbeInfo::isPrimary));
         if (track.isThere && !track.isTold && !track.isEffect &&
             (track.finding.severity != Severity::Info || isWaived(track.finding)) &&
-            (entryOf(key.code).rank <= Rank::Trend || isOutage(key.code) || isStillUnwell(state, track.finding)))
+            (entryOf(key.code).rank <= Rank::Trend || isOutage(key.code) ||
+             (isStillUnwell(state, track.finding) && !isToldOtherwise(track.finding))))
             m_ailing.insert(track.finding.targets.begin(), track.finding.targets.end());
         if (track.isThere && track.isTold && track.isOther && track.other && key.code == Code::ComponentFailed)
             std::ranges::copy_if(track.other->targets, std::inserter(m_ailing, m_ailing.end()),

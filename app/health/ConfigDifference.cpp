@@ -4,6 +4,7 @@
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
+#include <QVersionNumber>
 #include <algorithm>
 #include <array>
 #include <set>
@@ -42,7 +43,8 @@ public:
                 addMissing(a, b, right.key(), paths);
                 ++right;
             } else {
-                if (left.value() != right.value() && !isHidden(a, left.key()) && !isHidden(b, left.key()))
+                if (left.value() != right.value() && isKnownToDiffer(a, b, left.key()) &&
+                    isKnownToDiffer(b, a, left.key()))
                     paths.insert(left.key());
                 ++left;
                 ++right;
@@ -56,10 +58,23 @@ private:
     {
         return std::binary_search(config.unreadable.begin(), config.unreadable.end(), path);
     }
-    /// A token that may not read everything gets some settings as null and others not at all.
+    /// Behind a mask there may be any text but the empty one.
+    static bool isKnownToDiffer(const ConfigFact &config, const ConfigFact &other, const QString &path)
+    {
+        const auto text = other.values.constFind(path);
+        return !isHidden(config, path) && (!isMasked(config, path) || (text != other.values.cend() && text->isEmpty()));
+    }
+    /// A token that may not read everything gets some settings as null and others not at all. Nor does a server show
+    /// the settings of a plugin that it lacks.
     static void addMissing(const ConfigFact &without, const ConfigFact &with, const QString &path,
                            std::set<QString> &paths)
     {
+        if (path.startsWith("PluginSettings.Plugins"_L1)) {
+            const QString plugin = path.left(path.lastIndexOf(u'.') + 1);
+            const auto sibling = without.digests.lowerBound(plugin);
+            if (path.count(u'.') < 3 || sibling == without.digests.end() || !sibling.key().startsWith(plugin))
+                return;
+        }
         if (without.unreadable.isEmpty() && !isHidden(with, path))
             paths.insert(path);
     }
@@ -78,25 +93,29 @@ QString withoutNode(QString value, const QStringList &names)
     return value.replace(Numbers, u"#"_s).replace(u"##"_s, u"#"_s);
 }
 
-bool explainsItself(const QString &path, const std::vector<const NodeConfig *> &nodes)
+/// What nodes have in common whose values of this setting count as equal.
+QByteArray likenessOf(const QString &path, const NodeConfig &node)
 {
+    if (identitySettings().contains(path) || (path.startsWith("ClusterSettings."_L1) && isOwnByNature(path)))
+        return {};
     const bool isShared = std::any_of(SharedFolders.begin(), SharedFolders.end(),
                                       [&path](QLatin1StringView section) { return path.startsWith(section); });
-    if (isShared || !isOwnByNature(path))
-        return false;
-    if (path.startsWith("ClusterSettings."_L1))
-        return true; // these define the node's name and address, so any value fits
-    std::optional<QString> common;
-    for (const NodeConfig *node : nodes) {
-        const auto value = node->config->values.constFind(path);
-        if (value == node->config->values.constEnd())
-            return false;
-        const QString general = withoutNode(*value, node->names);
-        if (common && *common != general)
-            return false;
-        common = general;
-    }
-    return true;
+    const auto value = node.config->values.constFind(path);
+    if (isShared || !isOwnByNature(path) || value == node.config->values.constEnd())
+        return node.config->digests.value(path);
+    return '=' + withoutNode(*value, node.names).toUtf8();
+}
+
+/// Whether nodes with equal hashes have equal values, so that the hash may cover the setting.
+bool goesWithHashes(const QString &path, const std::vector<const NodeConfig *> &nodes)
+{
+    QHash<QString, QByteArray> byHash;
+    return std::ranges::all_of(nodes, [&](const NodeConfig *node) {
+        const QByteArray digest = node->config->digests.value(path);
+        const QByteArray known = byHash.value(node->hash, digest);
+        byHash.insert(node->hash, digest);
+        return node->hash.isEmpty() || known == digest;
+    });
 }
 
 } // namespace
@@ -114,43 +133,87 @@ QStringList tellingFirst(QStringList paths)
     return paths;
 }
 
-std::optional<ConfigDifference> compareConfigs(std::span<const std::vector<NodeConfig>> groups)
+NodeConfig NodeConfig::of(const TargetSettings &node, const TargetFacts &facts, const QStringList &listed,
+                          const QString &hash)
 {
-    Comparison comparison;
-    std::set<QString> between;
-    std::set<QString> within;
-    std::vector<const NodeConfig *> firsts;
-    for (const std::vector<NodeConfig> &group : groups) {
-        const NodeConfig *known = nullptr;
-        for (const NodeConfig &node : group) {
-            if (node.config && known)
-                comparison.add(*known, node, within);
-            else if (node.config)
-                known = &node;
-        }
-        if (!known)
-            return std::nullopt;
-        if (!firsts.empty())
-            comparison.add(*firsts.front(), *known, between);
-        firsts.push_back(known);
-    }
-    ConfigDifference difference;
-    difference.hasUnreadable = comparison.hasUnreadable();
-    for (const QString &path : between) {
-        if (!within.contains(path))
-            (explainsItself(path, firsts) ? difference.own : difference.keys).append(path);
-    }
-    return difference;
+    return {current(facts.config), QStringList{node.url.host(), facts.peerAddress, node.name} + listed, hash,
+            facts.config ? facts.config->at : TimePoint(), facts.configChangedAt};
 }
 
 ConfigDifference compareNodeConfigs(std::span<const NodeConfig> nodes)
 {
-    std::vector<std::vector<NodeConfig>> groups;
+    Comparison comparison;
+    std::set<QString> paths;
+    std::vector<const NodeConfig *> read;
     for (const NodeConfig &node : nodes) {
+        if (node.config && !read.empty())
+            comparison.add(*read.front(), node, paths);
         if (node.config)
-            groups.push_back({node});
+            read.push_back(&node);
     }
-    return compareConfigs(groups).value_or(ConfigDifference{});
+    ConfigDifference difference;
+    difference.hasUnreadable = comparison.hasUnreadable();
+    for (const QString &path : paths) {
+        const QByteArray first = likenessOf(path, *read.front());
+        const bool isOwn =
+            std::ranges::all_of(read, [&](const NodeConfig *node) { return likenessOf(path, *node) == first; });
+        (isOwn ? difference.own : difference.keys).append(path);
+        if (isOwn && goesWithHashes(path, read))
+            difference.ownInHash.append(path);
+    }
+    QList<QByteArrayList> variants;
+    for (const NodeConfig &node : nodes) {
+        QByteArrayList values;
+        for (const QString &path : node.config ? difference.keys : QStringList())
+            values.append(likenessOf(path, node));
+        if (node.config && !variants.contains(values))
+            variants.append(values);
+        difference.variants.append(node.config ? int(variants.indexOf(values)) + 1 : 0);
+    }
+    return difference;
+}
+
+bool isAnyReadingOutdated(std::span<const NodeConfig> nodes)
+{
+    TimePoint changedAt = TimePoint::min();
+    for (const NodeConfig &node : nodes)
+        changedAt = std::max(changedAt, node.changedAt);
+    return std::ranges::any_of(nodes,
+                               [changedAt](const NodeConfig &node) { return node.config && node.readAt < changedAt; });
+}
+
+ConfigDifference ConfigComparisons::of(const std::vector<TargetId> &nodes, std::span<const NodeConfig> configs)
+{
+    Compared &last = m_groups[nodes.front()];
+    if (isAnyReadingOutdated(configs))
+        return last.nodes == nodes ? last.difference : ConfigDifference();
+    decltype(last.inputs) inputs;
+    for (const NodeConfig &each : configs)
+        inputs.emplace_back(each.config != nullptr, each.changedAt, each.names, each.hash);
+    if (last.nodes != nodes || last.inputs != inputs)
+        last = {nodes, std::move(inputs), compareNodeConfigs(configs)};
+    return last.difference;
+}
+
+bool listsHashOfStart(const QString &version)
+{
+    return QVersionNumber::fromString(version) < QVersionNumber(12, 1);
+}
+
+const QStringList &identitySettings()
+{
+    static const QStringList paths{u"ClusterSettings.OverrideHostname"_s, u"ClusterSettings.AdvertiseAddress"_s,
+                                   u"ClusterSettings.BindAddress"_s,      u"ClusterSettings.NetworkInterface"_s,
+                                   u"ServiceSettings.ListenAddress"_s,    u"MetricsSettings.ListenAddress"_s};
+    return paths;
+}
+
+bool isMasked(const ConfigFact &config, const QString &path)
+{
+    static const QByteArray mask =
+        QCryptographicHash::hash(QByteArray("[\"" + QByteArray(32, '*') + "\"]"), QCryptographicHash::Sha256);
+    const QByteArray digest = config.digests.value(path);
+    return !digest.isEmpty() && mask.startsWith(digest);
 }
 
 bool isLiteral(const ConfigFact &config, const QString &path)

@@ -198,6 +198,7 @@ TargetStatePtr buildTargetState(const Evaluator &evaluator, const Evaluation &ev
             state->hostname = row->hostname;
         state->clusterId = text(row->id);
         state->gossipAddress = text(row->address);
+        state->gossipPort = row->port;
         if (!row->schemaVersion.isEmpty())
             state->schemaVersion = row->schemaVersion;
     }

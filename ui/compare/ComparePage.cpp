@@ -241,7 +241,7 @@ void ComparePage::read()
     askForSettings();
 }
 
-/// By itself, the watch reads whole configurations only while their hashes differ.
+/// Of a single server, or of very many, the watch seldom reads whole configurations by itself.
 void ComparePage::askForSettings()
 {
     if (mode() != Mode::Nodes || !m_cluster.isOpen() || !m_clusters.whyNotAsked(m_cluster).isEmpty())

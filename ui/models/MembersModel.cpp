@@ -35,11 +35,13 @@ std::optional<Severity> severityOfStanding(MemberStanding::Kind kind)
 
 QString gossipAddressOf(const TargetState &node)
 {
-    if (!node.held || !node.settings.gossip)
-        return Wording::plain(node.gossipAddress.value_or(QString()), 64);
     // A node that nobody lists is still known by the address at which its own list was read.
-    const QString address = Wording::plain(node.gossipAddress.value_or(node.settings.url.host()), 64);
-    return address.contains(u':') ? address : u"%1:%2"_s.arg(address, QString::number(node.settings.gossip->port));
+    const bool isAsked = node.held && node.settings.gossip;
+    const QString address =
+        Wording::plain(node.gossipAddress.value_or(isAsked ? node.settings.url.host() : QString()), 64);
+    const int port = node.gossipPort == 0 && isAsked ? node.settings.gossip->port : node.gossipPort;
+    return port == 0 ? address
+                     : (address.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(address, QString::number(port));
 }
 
 } // namespace

@@ -38,10 +38,18 @@ void TimeComparison::addRows(TextGrid &grid, const HistoryEvent &event, const QS
     } else if (!event.facts.contains(u"keys")) {
         addValues(Kind::Setting, u"configHash"_s);
     } else {
-        const Cell unknown{tr("not stored"), Cell::Look::Muted};
-        for (const QJsonValue key : event.facts.value(u"keys").toArray())
-            add({CompareWords::name(Kind::Setting, key.toString()), Cell::Look::Plain, true}, unknown, unknown,
-                Severity::Info);
+        for (const QJsonValue key : event.facts.value(u"keys").toArray()) {
+            const QJsonValue values = event.facts[u"values"][key.toString()];
+            const auto side = [&values](int place, Cell::Look look) {
+                return Cell{CompareWords::value(Kind::Setting, values[place]), look, true};
+            };
+            const Cell name{CompareWords::name(Kind::Setting, key.toString()), Cell::Look::Plain, true};
+            if (values.isArray())
+                add(name, side(0, Cell::Look::Plain), side(1, Cell::Look::Odd), Severity::Info);
+            else
+                add(name, {tr("hidden"), Cell::Look::Muted}, {tr("hidden, changed"), Cell::Look::Muted},
+                    Severity::Info);
+        }
     }
 }
 
@@ -70,7 +78,7 @@ CompareSheet TimeComparison::of(const std::vector<HistoryEvent> &events, const Q
                              .arg(Days);
     sheet.gaps
         << tr("Changes made while Rollcall was not watching are missing, as are those older than %1 days.").arg(Days)
-        << tr("This list has no values of settings. To compare them, make a bundle before and after a change.");
+        << tr("Values that may be secret or personal are hidden, as are lists and long texts.");
     if (!groups.empty())
         sheet.gaps << tr("Only the latest %1 changes are listed.").arg(sheet.settings.rows.size());
     return sheet;

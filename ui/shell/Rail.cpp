@@ -3,6 +3,7 @@
 #include "ui/shell/Rail.h"
 
 #include "ui/models/Words.h"
+#include "ui/shell/ClusterMarks.h"
 #include "ui/shell/RailButton.h"
 #include "ui/theme/StateShape.h"
 
@@ -22,6 +23,7 @@ Rail::Rail(const OpenClusters &clusters, const Theme &theme, QWidget *parent)
       m_theme(theme),
       m_column(new QVBoxLayout(this)),
       m_chooser(new RailButton(theme, u"clusters"_s, this)),
+      m_marks(new ClusterMarks(clusters, theme, this)),
       m_note(new QLabel(this)),
       m_offer(Page::makeButton(this, {}, u"addOwnCluster"_s, {}))
 {
@@ -31,6 +33,7 @@ Rail::Rail(const OpenClusters &clusters, const Theme &theme, QWidget *parent)
     m_column->setSpacing(0);
 
     m_column->addWidget(m_chooser);
+    m_column->addWidget(m_marks);
 
     m_chooser->setAccessibleDescription(tr("Chooses the cluster"));
     m_note->setObjectName(u"railNote"_s);
@@ -39,6 +42,7 @@ Rail::Rail(const OpenClusters &clusters, const Theme &theme, QWidget *parent)
     m_note->setAlignment(Qt::AlignBottom);
     connect(m_offer, &QPushButton::clicked, this, &Rail::newClusterWanted);
     connect(m_chooser, &RailButton::clicked, this, &Rail::showChooser);
+    connect(m_marks, &ClusterMarks::chosen, this, &Rail::clusterWanted);
     addSeparator();
 }
 
@@ -89,6 +93,7 @@ QString Rail::choice() const
 void Rail::refresh(ClusterKey cluster, const QString &page)
 {
     m_cluster = cluster;
+    m_marks->refresh(width());
     const std::vector<ClusterKey> all = m_clusters.worstFirst();
     const std::vector<ClusterKey> shown = cluster.isValid() ? std::vector{cluster} : all;
     for (const auto &[each, button] : m_pages) {
@@ -123,6 +128,7 @@ void Rail::fitInto(int width)
     m_note->setPalette(muted);
     m_note->setFont(m_theme.font(Theme::Text::Caption));
     setFixedWidth(m_isNarrow ? m_theme.unit(6.5) : wide);
+    m_marks->refresh(this->width());
 }
 
 void Rail::showChooser()

@@ -10,6 +10,7 @@ class QSpacerItem;
 
 namespace rollcall {
 
+class ClusterMarks;
 class RailButton;
 
 /// The left edge of the window: which cluster, and which page.
@@ -58,6 +59,7 @@ private:
     QList<QAction *> m_actions;
     QVBoxLayout *m_column;
     RailButton *m_chooser;
+    ClusterMarks *m_marks;
     QLabel *m_note;
     QPushButton *m_offer;
     QMenu *m_menu = nullptr;

@@ -49,11 +49,11 @@ bool isUnasked(const Judging &judging, const TargetState &viewer, const TargetSt
 {
     const Known<MembershipFact> *list = judging.fresh(viewer, viewer.facts.membership);
     return list && std::ranges::any_of(list->value.members, [&node](const Member &row) {
-               const bool isIncomplete = row.hostname.isEmpty() || row.version.isEmpty() || row.configHash.isEmpty();
                // Without an id and an address of its own, the node may be any of the rows.
-               const bool mayBeNode =
-                   node.clusterId == row.id || node.gossipAddress == row.address || !node.gossipAddress;
-               return isConnected(row) && isIncomplete && mayBeNode;
+               const bool mayBeNode = node.clusterId == row.id ||
+                                      (node.gossipAddress == row.address && node.gossipPort == row.port) ||
+                                      !node.gossipAddress;
+               return isConnected(row) && !row.isComplete() && mayBeNode;
            });
 }
 
@@ -94,18 +94,29 @@ NodeResult withoutPeers(const Judging &judging, const TargetState &node)
             oldest};
 }
 
-/// Whether own settings explain that the hashes differ. They do not if nodes with the same hash have them too.
-bool areHashesExplained(const Judging &judging, const TargetState &one, const TargetState &other)
+/// Absent if the nodes, which are of one version, agree as far as can be seen. `areSecretsOpen` is set if their
+/// hashes differ without proving a difference.
+std::optional<GateResult> disagreementOf(const std::vector<const TargetState *> &nodes, TimePoint at,
+                                         bool &areSecretsOpen)
 {
-    for (const TargetState *node : {&one, &other}) {
-        if (!node->facts.config || (judging.context.since && node->facts.config->at <= *judging.context.since))
-            return false;
-        for (const TargetState *peer : judging.livePeers(*node)) {
-            if (peer->configHash == node->configHash && differOnlyInOwnSettings(*node, *peer))
-                return false;
-        }
+    std::vector<NodeConfig> configs;
+    for (const TargetState *node : nodes)
+        configs.push_back(nodeConfigOf(*node));
+    const ConfigDifference difference = compareNodeConfigs(configs);
+    const bool isRead = !difference.variants.contains(0);
+    const bool mayHashesDiffer =
+        isRead && (listsHashOfStart(*nodes.front()->version) || !difference.ownInHash.isEmpty());
+    for (std::size_t i = 1; i < nodes.size(); ++i) {
+        const bool isOtherHash =
+            configs[i].hash != configs[0].hash && !configs[i].hash.isEmpty() && !configs[0].hash.isEmpty();
+        areSecretsOpen = areSecretsOpen || isOtherHash;
+        if (difference.variants[qsizetype(i)] > 1 || (isOtherHash && !mayHashesDiffer))
+            return result(Verdict::NotYet,
+                          QT_TRANSLATE_NOOP("Wording", "{one} and {other} run the same version with different "
+                                                       "configurations."),
+                          {{u"one"_s, nameOf(*nodes.front())}, {u"other"_s, nameOf(*nodes[i])}}, at);
     }
-    return differOnlyInOwnSettings(one, other);
+    return std::nullopt;
 }
 
 QString listed(const std::set<int> &numbers)
@@ -225,69 +236,76 @@ NodeResult configurationChanged(const Judging &judging, const TargetState &node)
                 {},
                 {},
                 (isHopeless && node.facts.reachability.isLive()) || isPatienceOver(judging, node)};
-    const TimePoint at = hasHashes ? list->at : config->at;
-    if (hasHashes && *node.configHash == before->configHash) {
-        for (const TargetState *peer : judging.livePeers(node)) {
-            const auto was = judging.context.before->find(nameOf(*peer));
-            if (peer->configHash == node.configHash && was != judging.context.before->end() &&
-                !was->second.configHash.isEmpty() && was->second.configHash != before->configHash)
-                return {
-                    Verdict::Holds,
+    const TimePoint at = hasDigests && config ? config->at : list->at;
+    const auto wasOf = [&judging](const TargetState &each) {
+        const auto was = judging.context.before->find(nameOf(each));
+        return was == judging.context.before->end() ? NodeBefore() : was->second;
+    };
+    const auto hasOtherSettings = [&](const TargetState &each) {
+        const Known<ConfigFact> *read = judging.fresh(each, each.facts.config);
+        const QString digest = wasOf(each).configDigest;
+        return read && !digest.isEmpty() && digestOf(read->value) != digest;
+    };
+    const auto hasOtherHash = [&](const TargetState &each) {
+        const QString hash = wasOf(each).configHash;
+        return !hash.isEmpty() && each.configHash.value_or(hash) != hash;
+    };
+    const bool isChanged = hasOtherSettings(node) || (hasHashes && hasOtherHash(node));
+    for (const TargetState *peer : isChanged ? std::vector<const TargetState *>() : judging.livePeers(node)) {
+        const bool isByHash = hasHashes && peer->configHash == node.configHash && hasOtherHash(*peer);
+        if (isByHash || (config && hasOtherSettings(*peer) && haveEqualSettings(node, *peer)))
+            return {Verdict::Holds,
                     QT_TRANSLATE_NOOP("Wording", "{peer} has changed to the configuration that {nodes} had already."),
                     nullptr,
                     {{u"peer"_s, nameOf(*peer)}},
                     at};
-        }
     }
-    return (hasHashes ? *node.configHash == before->configHash : digestOf(config->value) == before->configDigest)
-               ? NodeResult{Verdict::NotYet,
-                            QT_TRANSLATE_N_NOOP("Wording", "{nodes} still has the old configuration."),
-                            "{nodes} still have the old configuration.",
-                            {},
-                            at}
-               : NodeResult{Verdict::Holds,
-                            QT_TRANSLATE_N_NOOP("Wording", "{nodes} has another configuration than before."),
-                            "{nodes} have another configuration than before.",
-                            {},
-                            at};
+    return !isChanged ? NodeResult{Verdict::NotYet,
+                                   QT_TRANSLATE_N_NOOP("Wording", "{nodes} still has the old configuration."),
+                                   "{nodes} still have the old configuration.",
+                                   {},
+                                   at}
+                      : NodeResult{Verdict::Holds,
+                                   QT_TRANSLATE_N_NOOP("Wording", "{nodes} has another configuration than before."),
+                                   "{nodes} have another configuration than before.",
+                                   {},
+                                   at};
 }
 
 GateResult sameConfiguration(const Judging &judging)
 {
     // Between versions it differs by itself: new settings have defaults.
-    struct First
-    {
-        const TargetState *node;
-        QString hash;
-    };
-    std::map<QString, First> versions;
+    std::map<QString, std::vector<const TargetState *>> versions;
     std::optional<TimePoint> oldest;
     const TargetState *untold = nullptr;
-    bool doHashesDiffer = false;
     for (const TargetState *node : judging.nodes) {
         if (!node)
             return judging.eachNode(configurationChanged); // says which one is missing
         const Known<MembershipFact> *list = judging.fresh(*node, node->facts.membership);
+        const Known<ConfigFact> *config = judging.fresh(*node, node->facts.config);
         if (!node->facts.reachability.isLive()) {
             untold = node;
             continue;
         }
         if (judging.nodes.size() == 1 && listsNobody(list) && judging.livePeers(*node).empty())
             return result(Verdict::Holds, QT_TRANSLATE_NOOP("Wording", "No other node answers."), {}, list->at);
-        if (!list || !node->configHash || !node->version) {
+        // The hash only stands in for settings that cannot be read.
+        const auto asked = node->facts.outcomes.find(u"config"_s);
+        const bool isShown = node->facts.config && (asked == node->facts.outcomes.end() || asked->second.answered() ||
+                                                    asked->second.kind == Outcome::Kind::Failed);
+        const bool isTold = isShown ? config != nullptr : list && node->configHash;
+        if (!isTold || !node->version) {
             untold = untold ? untold : node;
             continue;
         }
-        oldest = std::min(oldest.value_or(list->at), list->at);
-        const auto [first, isNew] = versions.try_emplace(*node->version, First{node, *node->configHash});
-        if (isNew || first->second.hash == *node->configHash)
-            continue;
-        doHashesDiffer = true;
-        if (!areHashesExplained(judging, *first->second.node, *node))
-            return result(Verdict::NotYet,
-                          QT_TRANSLATE_NOOP("Wording", "{one} and {other} run the same version with different "
-                                                       "configurations."),
-                          {{u"one"_s, nameOf(*first->second.node)}, {u"other"_s, nameOf(*node)}}, list->at);
+        const TimePoint at = config ? config->at : list->at;
+        oldest = std::min(oldest.value_or(at), at);
+        versions[*node->version].push_back(node);
+    }
+    bool areSecretsOpen = false;
+    for (const auto &[version, nodes] : versions) {
+        if (const std::optional<GateResult> disagreement = disagreementOf(nodes, *oldest, areSecretsOpen))
+            return *disagreement;
     }
     if (untold)
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "{node} has not reported its configuration yet."),
@@ -296,8 +314,8 @@ GateResult sameConfiguration(const Judging &judging)
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "None of the nodes answers."));
     return result(
         Verdict::Holds,
-        doHashesDiffer
-            ? QT_TRANSLATE_NOOP("Wording", "The readable settings differ only in each node's own "
+        areSecretsOpen
+            ? QT_TRANSLATE_NOOP("Wording", "The readable settings are equal, apart from each node's own "
                                            "addresses and folders. Secrets cannot be compared.")
             : QT_TRANSLATE_NOOP("Wording", "Checked {nodes}: the configuration does not differ within a version."),
         {{u"nodes"_s, namesValue(judging.gate.nodes)}}, oldest);

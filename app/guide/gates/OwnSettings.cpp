@@ -8,14 +8,6 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-const QStringList &identitySettings()
-{
-    static const QStringList paths{u"ClusterSettings.OverrideHostname"_s, u"ClusterSettings.AdvertiseAddress"_s,
-                                   u"ClusterSettings.BindAddress"_s,      u"ClusterSettings.NetworkInterface"_s,
-                                   u"ServiceSettings.ListenAddress"_s,    u"MetricsSettings.ListenAddress"_s};
-    return paths;
-}
-
 QStringList wholeSettings(QStringList paths)
 {
     for (QString &path : paths)
@@ -24,28 +16,23 @@ QStringList wholeSettings(QStringList paths)
     return paths;
 }
 
-std::optional<ConfigDifference> differenceBetween(const TargetState &one, const TargetState &other)
+NodeConfig nodeConfigOf(const TargetState &node)
 {
-    const auto configOf = [](const TargetState &node) {
-        return NodeConfig{current(node.facts.config),
-                          {node.settings.url.host(), node.facts.peerAddress, node.settings.name}};
-    };
-    const std::array nodes{configOf(one), configOf(other)};
-    if (!nodes[0].config || !nodes[1].config)
-        return std::nullopt;
-    ConfigDifference difference = compareNodeConfigs(nodes);
-    for (const QString &path : identitySettings()) {
-        if (difference.keys.removeOne(path))
-            difference.own.append(path);
-    }
-    difference.own.sort();
-    return difference;
+    return NodeConfig::of(node.settings, node.facts,
+                          {node.hostname.value_or(QString()), node.gossipAddress.value_or(QString())},
+                          node.configHash.value_or(QString()));
 }
 
-bool differOnlyInOwnSettings(const TargetState &one, const TargetState &other)
+std::optional<ConfigDifference> differenceBetween(const TargetState &one, const TargetState &other)
+{
+    const std::array nodes{nodeConfigOf(one), nodeConfigOf(other)};
+    return nodes[0].config && nodes[1].config ? std::optional(compareNodeConfigs(nodes)) : std::nullopt;
+}
+
+bool haveEqualSettings(const TargetState &one, const TargetState &other)
 {
     const std::optional<ConfigDifference> difference = differenceBetween(one, other);
-    return difference && difference->keys.isEmpty() && !difference->own.isEmpty();
+    return difference && difference->keys.isEmpty();
 }
 
 bool isSettingsMismatch(Code code)

@@ -7,8 +7,7 @@
 
 namespace rollcall {
 
-/// The settings that name a node or say where it listens. With those of a peer, it could not be reached.
-const QStringList &identitySettings();
+NodeConfig nodeConfigOf(const TargetState &node);
 
 /// The paths cut down to section and name, each once. Lists and the settings of plugins are only copied whole.
 QStringList wholeSettings(QStringList paths);
@@ -16,8 +15,8 @@ QStringList wholeSettings(QStringList paths);
 /// What two nodes are meant to differ in, and what else they do. Absent unless both configurations were read.
 std::optional<ConfigDifference> differenceBetween(const TargetState &one, const TargetState &other);
 
-/// Whether their own settings are all that can be seen to differ, which explains different hashes.
-bool differOnlyInOwnSettings(const TargetState &one, const TargetState &other);
+/// Whether both were read, and differ at most in their own settings.
+bool haveEqualSettings(const TargetState &one, const TargetState &other);
 
 /// Whether findings with this code are what a repair mends.
 bool isSettingsMismatch(Code code);

@@ -57,7 +57,7 @@ bool mayBeUnseen(GateKind kind, const QStringList &nodes, const ClusterState &st
     case GateKind::LeftCluster:
         return anyLacks([](const TargetState *node) { return node->listed && node->listed->strangers.empty(); });
     case GateKind::SameConfiguration:
-        return anyLacks([](const TargetState *node) { return node->configHash.has_value(); });
+        return anyLacks([](const TargetState *node) { return node->configHash || current(node->facts.config); });
     default:
         return false;
     }

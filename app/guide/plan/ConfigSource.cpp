@@ -34,7 +34,8 @@ QStringList differingClusterSettings(const TargetState &one, const TargetState &
 
 bool haveSameConfig(const TargetState &one, const TargetState &other)
 {
-    return one.configHash && one.configHash == other.configHash && differingClusterSettings(one, other).isEmpty();
+    return one.configHash && one.configHash == other.configHash && differingClusterSettings(one, other).isEmpty() &&
+           differenceBetween(one, other).value_or(ConfigDifference()).keys.isEmpty();
 }
 
 ConfigGroup comparablePeers(const ClusterState &state, const TargetState &odd)
@@ -63,7 +64,7 @@ ConfigGroup agreeingPeers(const ConfigGroup &peers)
             ConfigGroup group;
             std::ranges::copy_if(peers, std::back_inserter(group), [&](const TargetState *peer) {
                 return peer == candidate || haveSameConfig(*candidate, *peer) ||
-                       (!isByHash && differOnlyInOwnSettings(*candidate, *peer) &&
+                       (!isByHash && haveEqualSettings(*candidate, *peer) &&
                         differingClusterSettings(*candidate, *peer).isEmpty());
             });
             if (2 * group.size() > peers.size())

@@ -127,14 +127,13 @@ QString ofInstallation(const QString &name, const InstallSettings &install)
 }
 
 /// Whether a change of this setting can be seen from outside.
-bool isComparable(const QString &key, bool hasPeers)
+bool isComparable(const QString &key)
 {
     // The hash by which servers compare their configurations leaves out this section.
     if (key.startsWith("ClusterSettings."_L1, Qt::CaseInsensitive))
         return false;
-    // A single server has no such hash, and masks its secrets.
-    return hasPeers ||
-           !(Redaction::namesSecret(key.section(u'.', -1)) || key.contains(".DataSource"_L1, Qt::CaseInsensitive));
+    // Servers mask their secrets, and a hash may stay as it was.
+    return !(Redaction::namesSecret(key.section(u'.', -1)) || key.contains(".DataSource"_L1, Qt::CaseInsensitive));
 }
 
 } // namespace
@@ -413,8 +412,7 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     if (name == "configIn"_L1)
         return isConfigInDatabase(m_file, m_request) ? u"database"_s : u"file"_s;
     if (name == "isHashed"_L1)
-        return answer(std::ranges::any_of(
-            m_request.keys, [this](const QString &key) { return isComparable(key, m_nodes.order.size() > 1); }));
+        return answer(std::ranges::any_of(m_request.keys, isComparable));
     if (name == "peer"_L1) {
         const auto peer = std::find_if(m_nodes.order.begin(), m_nodes.order.end(),
                                        [&node](const QString &other) { return other != node; });

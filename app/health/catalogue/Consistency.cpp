@@ -100,6 +100,11 @@ public:
         for (const Groups::Group &group : groups.odd())
             odd += group.nodes;
         const Argument names{"nodes", s.phrases().list(odd)};
+        if (!s.evidence().contains(u"keys"))
+            return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}{cut}, and the settings were not read: "
+                                     "either one differs, or the hash only dates from a node's start, as it can before "
+                                     "Mattermost 12.1")},
+                         {names});
         if (s.has(u"unreadable"))
             return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}{cut}, but all readable settings are "
                                      "equal: either a value differs that is masked or hidden from this token, or the "
@@ -348,7 +353,7 @@ public:
     {
         if (s.has(u"file"))
             return s.word(u"file").endsWith(u".rb") ? Steps(otherGitLabRb) : otherToml;
-        if (s.has(u"mayBeFromStart"))
+        if (s.has(u"mayBeFromStart") && s.evidence().contains(u"keys"))
             return otherHash;
         if (s.evidence().value("maskedOnly"_L1).toBool())
             return otherSecret;

@@ -139,10 +139,13 @@ Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code, 
 /// In hardened mode, a feature that is switched off answers like one that is broken.
 bool mayBeSwitchedOff(const RuleInput &input, const WayReading &reading)
 {
+    static const QStringList names{u"ServiceSettings.EnableHardenedMode"_s, // since 12.0
+                                   u"ServiceSettings.ExperimentalEnableHardenedMode"_s};
     return !reading.hasEverWorked && !reading.way->activity->isOutage &&
            std::ranges::any_of(input.targets, [](const TargetInput &each) {
-               return each.facts->config && each.facts->config->value.values.value(
-                                                u"ServiceSettings.ExperimentalEnableHardenedMode"_s) == u"true";
+               return std::ranges::any_of(names, [&each](const QString &name) {
+                   return each.facts->config && each.facts->config->value.values.value(name) == u"true";
+               });
            });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
+#include "health/state/SiteShape.h"
 
 #include <algorithm>
 
@@ -35,7 +36,7 @@ static void ruleGossipAccess(const RuleInput &input, Findings &findings)
     for (const TargetInput &target : input.targets) {
         // If the node is down, its gossip port needs no finding.
         const GossipFact *fact = target.isLive() ? current(target.facts->gossip) : nullptr;
-        if (!fact)
+        if (!fact || isSingleServer(*input.file, *target.settings, *target.facts))
             continue;
         switch (fact->access) {
         case GossipFact::Access::Silent: {

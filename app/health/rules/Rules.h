@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/ConfigDifference.h"
 #include "health/rules/Grouping.h"
 #include "health/state/Belief.h"
 #include "health/state/Finding.h"
@@ -54,6 +55,7 @@ struct RuleInput
     TimePoint now;
     QDateTime utc;
     int attempts = 2; ///< failed attempts before a target counts as down
+    mutable ConfigComparisons comparisons = {};
 
     const TargetInput &target(TargetId id) const { return targets[id.index()]; }
     const Rules &rules() const { return *file->rules; }

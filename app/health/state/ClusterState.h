@@ -54,6 +54,7 @@ struct TargetState
     std::optional<QString> hostname;
     std::optional<QString> clusterId;
     std::optional<QString> gossipAddress;
+    int gossipPort = 0; ///< as its peers list it; 0: they do not
     std::optional<double> goroutines;
     std::optional<double> threads; ///< for products without goroutines
     std::optional<QString> searchBackend;

@@ -131,6 +131,10 @@ struct Member
     QString version;
     QString configHash;
     QString schemaVersion;
+    int port = 0; ///< of its gossip, which the list has behind `address`
+
+    /// Whether the node that lists it could ask it.
+    bool isComplete() const { return !hostname.isEmpty() && !version.isEmpty() && !configHash.isEmpty(); }
     bool operator==(const Member &) const = default;
 };
 

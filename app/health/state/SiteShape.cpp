@@ -30,13 +30,15 @@ bool lacksRoles(const TargetFacts &facts)
 
 bool isSingleServer(const ClusterState &state)
 {
-    const ClusterFile &file = *state.file;
-    if (file.nodes.size() != 1 || file.kubernetes || !file.repeatedNodes.empty() || state.targets.empty())
+    return !state.targets.empty() &&
+           isSingleServer(*state.file, state.targets.front()->settings, state.targets.front()->facts);
+}
+
+bool isSingleServer(const ClusterFile &file, const TargetSettings &node, const TargetFacts &facts)
+{
+    if (file.nodes.size() != 1 || file.kubernetes || !file.repeatedNodes.empty())
         return false;
-    const TargetState &node = *state.targets.front();
-    const TargetFacts &facts = node.facts;
-    if ((node.settings.gossip && node.settings.gossipIsWritten) ||
-        (facts.membership && facts.membership->value.members.size() > 1))
+    if ((node.gossip && node.gossipIsWritten) || (facts.membership && facts.membership->value.members.size() > 1))
         return false;
     bool isOff = runsUnlicensed(facts) || (facts.license && facts.license->value.cluster == false);
     for (const auto &[probe, known] : facts.settings) {

@@ -19,6 +19,7 @@ bool isWithoutRoles(const QString &sku);
 bool lacksRoles(const TargetFacts &facts);
 /// One server that is known not to be clustered, in a file that does not expect it to be.
 bool isSingleServer(const ClusterState &state);
+bool isSingleServer(const ClusterFile &file, const TargetSettings &node, const TargetFacts &facts);
 /// A single server whose edition has no metrics.
 bool isFreeServer(const ClusterState &state);
 

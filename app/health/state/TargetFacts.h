@@ -107,6 +107,7 @@ struct TargetFacts
     Boxed<Known<MetricsFact>> metrics;
     std::map<QString, Known<SettingsFact>> settings; ///< by probe id, because several endpoints report some of them
     Boxed<Known<ConfigFact>> config;
+    TimePoint configChangedAt = TimePoint::min(); ///< when a reading last differed from the one before
     Boxed<Known<LicenseFact>> license;
     Boxed<Known<SchemaFact>> schema;
     Boxed<Known<PluginsFact>> plugins;

@@ -6,6 +6,7 @@
 #include <QUrl>
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace rollcall {
 
@@ -186,8 +187,11 @@ TargetId MemberMatcher::find(const Member &member) const
 {
     const QString address = canonicalAddress(member.address);
     if (!address.isEmpty()) {
-        if (const TargetId target = m_byAddress.value(address); target.isValid())
-            return target;
+        for (const TargetId target :
+             {m_byGossip.value(addressAndPort(address, member.port)), m_byAddress.value(address)}) {
+            if (target.isValid())
+                return target;
+        }
     }
     // A node may report its address as its host name.
     const QString asAddress = canonicalAddress(member.hostname);
@@ -216,7 +220,25 @@ TargetId MemberMatcher::find(const gossip::Member &member) const
     like.hostname = member.name;
     if (const TargetId target = find(like); target.isValid())
         return target;
-    return m_byRowAddress.value(address);
+    return m_byRowAddress.value(addressAndPort(address, member.port), m_byRowAddress.value(address));
+}
+
+/// A machine may run several members. Of the rows with one address, only that with the node's gossip port is its own.
+std::vector<TargetId> MemberMatcher::findAll(const std::vector<Member> &members) const
+{
+    std::vector<TargetId> found;
+    std::map<std::pair<TargetId, QString>, std::set<int>> ports;
+    for (const Member &member : members) {
+        found.push_back(find(member));
+        if (member.port > 0)
+            ports[{found.back(), member.address}].insert(member.port);
+    }
+    for (std::size_t row = 0; row < members.size(); ++row) {
+        if (found[row].isValid() && members[row].port > 0 && ports[{found[row], members[row].address}].size() > 1 &&
+            members[row].port != m_names[found[row].index()].gossipPort)
+            found[row] = {};
+    }
+    return found;
 }
 
 void MemberMatcher::takeInProduct(std::size_t target)
@@ -388,14 +410,14 @@ void MemberMatcher::match(std::span<const MembershipFact *const> lists, std::spa
     for (std::size_t i = 0; i < lists.size(); ++i) {
         if (!lists[i])
             continue;
-        found[i].reserve(lists[i]->members.size());
-        for (const Member &member : lists[i]->members) {
-            const TargetId target = find(member);
-            found[i].push_back(target);
-            if (!target.isValid())
+        found[i] = findAll(lists[i]->members);
+        for (std::size_t r = 0; r < found[i].size(); ++r) {
+            const Member &member = lists[i]->members[r];
+            if (!found[i][r].isValid())
                 continue;
-            enter(m_byId, member.id, target);
-            enter(m_byRowAddress, canonicalAddress(member.address), target);
+            const QString address = canonicalAddress(member.address);
+            enter(m_byId, member.id, found[i][r]);
+            enter(m_byRowAddress, member.port > 0 ? addressAndPort(address, member.port) : address, found[i][r]);
         }
     }
     std::vector<OpenRows> open(lists.size());

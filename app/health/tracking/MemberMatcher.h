@@ -83,6 +83,7 @@ public:
 private:
     TargetId find(const Member &member) const;
     TargetId find(const gossip::Member &member) const;
+    std::vector<TargetId> findAll(const std::vector<Member> &members) const;
     /// The rows of one list without a node, by their place in the list.
     using OpenRows = std::vector<std::pair<std::size_t, OpenRow>>;
     void noteNetworks(std::span<const OpenRows> open, const std::vector<MemberView> &views,

@@ -353,7 +353,10 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
         } else if (const auto *written = std::get_if<SettingsFact>(&fact)) {
             keepOf(facts.settings, probe, *written, at, result.isRelevant);
         } else if (const auto *config = std::get_if<ConfigFact>(&fact)) {
+            if (facts.config && facts.config->value.digests != config->digests)
+                facts.configChangedAt = at;
             keep(facts.config, *config, observation, at, result.isRelevant);
+            result.isRelevant = true; // it may be the last reading that a comparison waits for
         } else if (const auto *license = std::get_if<LicenseFact>(&fact)) {
             keep(facts.license, *license, observation, at, result.isRelevant);
         } else if (const auto *schema = std::get_if<SchemaFact>(&fact)) {

@@ -74,7 +74,7 @@ template <class Change>
 void each(MembershipFact &fact, Change &change)
 {
     auto &[members] = fact;
-    for (auto &[id, hostname, address, version, configHash, schemaVersion] : members) {
+    for (auto &[id, hostname, address, version, configHash, schemaVersion, port] : members) {
         for (QString *text : {&id, &hostname, &address, &version, &configHash, &schemaVersion})
             change(*text);
     }

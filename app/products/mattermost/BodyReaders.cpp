@@ -188,6 +188,25 @@ Reading readClientLicense(const QByteArray &body)
     return reading;
 }
 
+/// After a restart, a node's former id may stay listed at its address: as a row that nobody filled in, or as a second
+/// copy of the new one.
+static void dropOldRows(std::vector<Member> &members)
+{
+    QSet<std::pair<QString, int>> answering;
+    for (const Member &row : members) {
+        if (row.isComplete() && row.port > 0)
+            answering.insert({row.address, row.port});
+    }
+    QSet<QString> ids;
+    std::erase_if(members, [&](const Member &row) {
+        if (!row.isComplete())
+            return answering.contains({row.address, row.port});
+        const bool isCopy = !row.id.isEmpty() && ids.contains(row.id);
+        ids.insert(row.id);
+        return isCopy;
+    });
+}
+
 Reading readClusterStatus(const QByteArray &body)
 {
     const Result<QJsonArray> parsed = parseArray(body);
@@ -207,11 +226,16 @@ Reading readClusterStatus(const QByteArray &body)
         member.id = field(row, "id"_L1);
         member.hostname = field(row, "hostname"_L1);
         member.address = field(row, "ipaddress"_L1);
+        if (const QUrl parts(u"//"_s + member.address); parts.port() > 0 && !parts.host().isEmpty()) {
+            member.address = parts.host();
+            member.port = parts.port();
+        }
         member.version = field(row, "version"_L1);
         member.configHash = field(row, "config_hash"_L1);
         member.schemaVersion = field(row, "schema_version"_L1);
         membership.members.push_back(std::move(member));
     }
+    dropOldRows(membership.members);
     Reading reading;
     reading.facts.emplace_back(std::move(membership));
     return reading;

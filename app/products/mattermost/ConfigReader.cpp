@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
-#include "products/mattermost/ConfigValues.h"
 #include "products/mattermost/Mattermost.h"
 
 #include <QCryptographicHash>
@@ -134,12 +133,6 @@ std::optional<QString> shown(const QJsonValue &value)
 }
 
 } // namespace
-
-bool isMasked(const ConfigFact &config, const QString &path)
-{
-    static const QByteArray mask = digestOf(written(QString(32, u'*')));
-    return config.digests.value(path) == mask;
-}
 
 Reading readConfig(const QByteArray &body)
 {

@@ -133,8 +133,11 @@ bool isFirstLive(const ClusterFile &file, const std::vector<const TargetFacts *>
     return all[target]->reachability.isLive();
 }
 
-/// At the start, and after a restart or a new hash; now and then too, because a single server has no hash.
-bool areSettingsDue(const TargetFacts &node, const QString &probe, Milliseconds minute)
+/// Up to this number of nodes, the settings of all are read all the time.
+constexpr std::size_t MostComparedNodes = 100;
+
+/// At the start, after a restart or a new hash, and when `pause` is over.
+bool areSettingsDue(const TargetFacts &node, const QString &probe, Milliseconds minute, Milliseconds pause)
 {
     const Outcome *sameRight = lastRun(node, u"schema.version"_s);
     if (!node.reachability.isLive() || !sameRight ||
@@ -144,7 +147,7 @@ bool areSettingsDue(const TargetFacts &node, const QString &probe, Milliseconds 
     if (!last || last->at < node.reachability.answersSince || (last->answered() && !current(node.config)))
         return true;
     const bool isSettled = (last->answered() || last->kind == Outcome::Kind::Absent) && !node.lateRuns.contains(probe);
-    return isRested(node, probe, isSettled ? 10 * minute : minute);
+    return isRested(node, probe, isSettled ? (last->answered() ? pause : 10 * minute) : minute);
 }
 
 /// Whether nodes of the same version have different configurations, according to the hashes in a member list or in the
@@ -203,8 +206,19 @@ bool isWanted(const ProbeSpec &probe, const ClusterFile &file, const std::vector
     case Topic::PartTest:
         return isTestDue(*partNamed(probe.id.section(u'.', 1)), own, all, newest(own));
     case Topic::Config: {
-        // One node tells which parts there are. Settings once read of the others are kept up, since they are compared.
-        if ((own.config || isFirstLive(file, all, target)) && areSettingsDue(own, probe.id, minute))
+        // A hash need not move when a setting does, so peers are read often: each every other interval, and a hundred
+        // in a minute at most. Otherwise one node tells which parts there are.
+        const std::size_t nodes = file.nodes.size();
+        const bool isCompared = nodes > 1 && nodes <= MostComparedNodes;
+        const Milliseconds interval = file.nodes[target].interval.value_or(file.interval);
+        const Milliseconds pause = isCompared ? std::max<Milliseconds>(2 * interval, 600ms * int(nodes)) : 10 * minute;
+        if ((isCompared || own.config || isFirstLive(file, all, target)) &&
+            areSettingsDue(own, probe.id, minute, pause))
+            return true;
+        const auto hasChangedSince = [&own](const TargetFacts *peer) {
+            return peer && peer->configChangedAt > own.config->at;
+        };
+        if (current(own.config) && own.reachability.isLive() && std::ranges::any_of(all, hasChangedSince))
             return true;
         // A refused member list may be due to RestrictSystemAdmin, which only the configuration shows.
         const Outcome *members = lastRun(own, u"cluster.status"_s);
@@ -215,7 +229,7 @@ bool isWanted(const ProbeSpec &probe, const ClusterFile &file, const std::vector
         // shows that the last result is outdated, because the nodes' lists change one after the other.
         const Outcome *last = lastRun(own, probe.id);
         const bool isOutdated = last != nullptr && last->answered() && own.config && !own.config->isCurrent;
-        const Milliseconds rest = isOutdated ? file.nodes[target].interval.value_or(file.interval) : minute;
+        const Milliseconds rest = isOutdated ? interval : minute;
         return own.reachability.isLive() && isRested(own, probe.id, rest) && doConfigurationsDiffer(file, all);
     }
     case Topic::Hello:

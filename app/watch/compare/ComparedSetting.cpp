@@ -3,7 +3,6 @@
 #include "watch/compare/ComparedSetting.h"
 #include "base/MattermostSettings.h"
 #include "health/ConfigDifference.h"
-#include "products/mattermost/ConfigValues.h"
 #include "redaction/SettingValues.h"
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -27,7 +26,7 @@ bool hasSettingsBelow(const ConfigFact &config, const QString &path)
 bool isWithheld(const ConfigFact &config, const QString &key)
 {
     for (QString path = key; !path.isEmpty(); path.truncate(path.lastIndexOf(u'.'))) {
-        if (std::ranges::binary_search(config.unreadable, path) || (path != key && mattermost::isMasked(config, path)))
+        if (std::ranges::binary_search(config.unreadable, path) || (path != key && isMasked(config, path)))
             return true;
     }
     return !config.digests.contains(key) && !hasSettingsBelow(config, key.section(u'.', 0, 0));
@@ -108,7 +107,7 @@ std::optional<ComparedSetting> comparedSetting(const NodeInventory &node, const 
     const QByteArray digest = config.digests.value(key);
     if (digest.isEmpty())
         return ComparedSetting{QJsonValue::Null, QByteArray()};
-    if (mattermost::isMasked(config, key))
+    if (isMasked(config, key))
         return ComparedSetting{u"«hidden»"_s, std::nullopt};
     const auto text = config.values.find(key);
     if (text == config.values.end()) // too long to keep, and so to tell whether it has marks

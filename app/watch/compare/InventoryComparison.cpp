@@ -244,19 +244,15 @@ private:
     /// The hash covers secrets too, so it shows a difference that no readable setting does.
     void compareHashes()
     {
-        std::map<QString, std::vector<NodeConfig>> byHash;
+        std::vector<NodeConfig> configs;
         Values values;
         for (const auto &[label, node] : m_columns) {
             if (node->configHash.isEmpty() || node->version != m_columns.front().node->version)
                 continue;
-            byHash[node->configHash].push_back({node->config ? &*node->config : nullptr, node->addresses});
+            configs.push_back({node->config ? &*node->config : nullptr, node->addresses, node->configHash});
             values.emplace_back(label, node->configHash);
         }
-        std::vector<std::vector<NodeConfig>> groups;
-        groups.reserve(byHash.size());
-        for (const auto &[hash, group] : byHash)
-            groups.push_back(group);
-        if (compareConfigs(groups).value_or(ConfigDifference()).own.isEmpty())
+        if (compareNodeConfigs(configs).ownInHash.isEmpty())
             addIfDifferent(Kind::Setting, u"configHash"_s, std::move(values));
     }
 

@@ -106,7 +106,7 @@ TEST_F(Recorded, ConfigMismatch)
 {
     everywhere[Status] = u"cluster-status-config-mismatch"_s;
     serve({{2, {{"/api/v4/config", u"config-admin-node2"_s}}}});
-    const QJsonObject report = check(2);
+    const QJsonObject report = check(1); // all that can be read is equal, or a node's own
     EXPECT_EQ(codes(report), QStringList{u"config.mismatch"_s});
     // Three hashes, so no majority: nobody is called the odd one out.
     EXPECT_EQ(named(report, u"config.mismatch"_s).size(), 3);

@@ -83,7 +83,7 @@ inline constexpr FaultRow Faults[] = {
      Load | Majority | Settings,
      {2, "errors.above_peers goroutines.above_peers version.mismatch", "node2 runs 10.12.1"}},
     {"config-mismatch"_L1, Code::ConfigMismatch, Part::Node, Settings | Majority, {2, "config.mismatch"}},
-    {"config-mismatch-masked"_L1, Code::ConfigMismatch, Part::Node, Settings | Majority, {2, "config.mismatch"}},
+    {"config-mismatch-masked"_L1, Code::ConfigMismatch, Part::Node, Settings | Majority, {1, "config.mismatch"}},
     {"config-not-copied"_L1, Code::ConfigMismatch, Part::Node, Settings | Majority, {2, "config.mismatch"}},
     {"licence-missing"_L1,
      Code::SettingMismatch,

@@ -97,7 +97,7 @@ const Fixture fixtures[] = {
 
     {"same.version", Fail, [](AuditScenario &s) { s.fact<IdentityFact>(2, "ping").version = u"10.10.1"_s; },
      oneUnasked},
-    {"same.configuration", Fail,
+    {"same.configuration", Warn, // the hash alone
      [](AuditScenario &s) {
          for (const int node : {1, 2, 3})
              s.fact<MembershipFact>(node, "cluster.status").members[1].configHash = u"h1"_s;
@@ -231,7 +231,7 @@ TEST(Audit, AFindingIsDescribedOnlyByTheCheckThatIsAboutIt)
     AuditScenario scenario;
     for (const int node : {1, 2, 3})
         scenario.fact<MembershipFact>(node, "cluster.status").members[1].configHash = u"h1"_s;
-    EXPECT_EQ(scenario.check(u"same.configuration"_s).result, Fail);
+    EXPECT_EQ(scenario.check(u"same.configuration"_s).result, Warn);
     const Check open = scenario.check(u"nodes.findings"_s);
     EXPECT_EQ(open.result, Check::Result::Pass);
     EXPECT_EQ(open.evidence[u"codes"].toArray(), QJsonArray());

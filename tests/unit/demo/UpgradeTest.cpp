@@ -272,7 +272,7 @@ TEST_F(UpgradeTest, AChangedFileCountsFromTheReloadOn)
     EXPECT_TRUE(cluster->nodeStates().at(1).hasPendingFile);
     const RawAnswer reload = Client(url(2)).ask("POST", "/api/v4/config/reload", bearer());
     EXPECT_EQ(reload.body, R"({"status":"OK"})");
-    EXPECT_NE(hash(2), before);
+    EXPECT_EQ(hash(2), before) << "it is that of the start";
     EXPECT_EQ(hash(1), before);
     EXPECT_EQ(setting(2, "SqlSettings"_L1, "MaxOpenConns"_L1).toInt(), 77);
     EXPECT_EQ(ping(2).header("X-Version-Id"), shown); // clients are not told of it
@@ -285,10 +285,9 @@ TEST_F(UpgradeTest, AChangedFileCountsFromTheReloadOn)
     perform(Task::Start, u"node3"_s);
     clock.advance(3s);
     EXPECT_EQ(hash(1), hash(2));
-    EXPECT_EQ(hash(3), hash(2));
-    set(u"SqlSettings.MaxOpenConns"_s, u"300"_s, u"node1"_s); // as it was
-    perform(Task::Reload, u"node1"_s);
-    EXPECT_EQ(hash(1), before);
+    EXPECT_NE(hash(3), before);
+    for (const int node : {1, 3})
+        EXPECT_EQ(setting(node, "SqlSettings"_L1, "MaxOpenConns"_L1).toInt(), 77);
 
     set(u"TeamSettings.SiteName"_s, u"Our chat"_s, u"node1"_s);
     perform(Task::Reload, u"node1"_s);
@@ -301,7 +300,9 @@ TEST_F(UpgradeTest, SecretsShowInTheHashAloneAndNonsenseIsRefused)
     make();
     const QString before = hash(1);
     set(u"EmailSettings.SMTPPassword"_s, u"one two"_s, u"node1"_s);
-    perform(Task::Reload, u"node1"_s);
+    perform(Task::Stop, u"node1"_s);
+    perform(Task::Start, u"node1"_s);
+    clock.advance(3s);
     EXPECT_NE(hash(1), before);
     EXPECT_EQ(setting(1, "EmailSettings"_L1, "SMTPPassword"_L1).toString(), QString(32, u'*'));
     for (const QString &key : {u"Nope"_s, u"SqlSettings"_s, u"SqlSettings.Nope"_s, u"."_s, u""_s})

@@ -114,7 +114,7 @@ TEST_F(PlanOutlines, ListADifferingConfigurationOnce)
     for (int i = 0; i < 10; ++i)
         bench.cluster.sweep();
     const Preparation made = prepared(u"restart"_s);
-    const auto saysIt = [](const Check &check) { return check.message.contains(u"different configuration"); };
+    const auto saysIt = [](const Check &check) { return check.message.contains(u"hash differs"); };
     EXPECT_EQ(std::ranges::count_if(made.checks, saysIt), 2);
     EXPECT_EQ(std::ranges::count_if(outlineOf(made, {}).checks, saysIt), 1);
 }

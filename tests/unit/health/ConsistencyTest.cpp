@@ -122,9 +122,11 @@ TEST(Config, TheOddOneOutIsNamed)
 {
     Bench bench(3);
     configs(bench, {u"a"_s, u"a"_s, u"b"_s});
+    EXPECT_EQ(bench.findings(), lines("warning config.mismatch app3"));
+    bench.pingAll(u"12.1.0"_s);
     EXPECT_EQ(bench.findings(), lines("critical config.mismatch app3"));
     EXPECT_EQ(bytes(bench.evidence(Code::ConfigMismatch)),
-              R"({"hashes":{"a":["app1","app2"],"b":["app3"]},"majority":"a","version":"10.11.2"})");
+              R"({"hashes":{"a":["app1","app2"],"b":["app3"]},"majority":"a","version":"12.1.0"})");
 }
 
 TEST(Config, WithinOneVersionOnly)
@@ -148,7 +150,7 @@ TEST(Config, RowsOfDifferentVersionsAreNotCompared)
     EXPECT_EQ(bench.findings(), lines());
 }
 
-TEST(Config, WhatDiffersBetweenEqualHashesExplainsNothing)
+TEST(Config, WhatDiffersBetweenEqualHashesCountsToo)
 {
     Bench bench(3);
     configs(bench, {u"a"_s, u"a"_s, u"b"_s});
@@ -156,7 +158,7 @@ TEST(Config, WhatDiffersBetweenEqualHashesExplainsNothing)
     bench.answer(2, u"config"_s, {config({{u"A.path"_s, "2"}, {u"B.x"_s, "1"}})});
     bench.answer(3, u"config"_s, {config({{u"A.path"_s, "3"}, {u"B.x"_s, "2"}})});
     bench.evaluate();
-    EXPECT_EQ(bench.evidence(Code::ConfigMismatch).value("keys"_L1).toArray(), QJsonArray{u"B.x"_s});
+    EXPECT_EQ(bench.evidence(Code::ConfigMismatch).value("keys"_L1).toArray(), (QJsonArray{u"A.path"_s, u"B.x"_s}));
 }
 
 TEST(Config, EmptyIsUnknown)
@@ -181,7 +183,7 @@ TEST(Config, PeersRowWhereThereIsNoOther)
     Bench bench(2);
     bench.pingAll();
     bench.list(1, {bench.member(1, u"a"_s), bench.member(2, u"b"_s)});
-    EXPECT_EQ(bench.findings(), lines("critical config.mismatch app1,app2"));
+    EXPECT_EQ(bench.findings(), lines("warning config.mismatch app1,app2"));
 }
 
 TEST(Config, DifferingKeysOnceBothAreAtHand)
@@ -509,7 +511,8 @@ TEST(Config, WithEqualSettingsTheHashMayDateFromTheStartUntil12_1)
         bench.pingAll(version);
         for (const int node : {1, 2, 3})
             bench.answer(node, u"config"_s, {config({{u"A.x"_s, "1"}})});
-        EXPECT_EQ(bench.findings(), lines("critical config.mismatch app3"));
+        EXPECT_EQ(bench.findings(),
+                  lines(version == u"12.1.0" ? "critical config.mismatch app3" : "warning config.mismatch app3"));
         EXPECT_EQ(
             Wording().message(bench.file, *bench.find(Code::ConfigMismatch)),
             version == u"12.1.0"

@@ -174,7 +174,7 @@ TEST(Healthy, IsNotSaidOfAnswersFromBeforeTheComputerSlept)
 TEST(Healthy, ACriticalNodeIsNamedThoughItsFindingMayFollowFromAnother)
 {
     Bench bench(5);
-    bench.pingAll();
+    bench.pingAll(u"12.1.0"_s);
     bench.ping(2, u"10.10.1"_s);
     bench.down(1, NetFailure::Refused);
     for (const int node : {3, 4, 5})

@@ -110,12 +110,13 @@ TEST_F(InnerAddresses, ADifferentConfigurationIsSeen)
 {
     for (const int viewer : {1, 2, 3})
         bench.list(viewer, {member(1), member(2, u"h1"_s), member(3)});
-    EXPECT_EQ(bench.findings(), lines("critical config.mismatch", "info cluster.anonymous"));
-    EXPECT_EQ(Wording().message(bench.file, *bench.find(Code::ConfigMismatch)),
-              u"The member c0ffee2 has a different configuration from two others."_s);
+    EXPECT_EQ(bench.findings(), lines("warning config.mismatch", "info cluster.anonymous"));
+    EXPECT_TRUE(Wording()
+                    .message(bench.file, *bench.find(Code::ConfigMismatch))
+                    .startsWith(u"The configuration hash differs on c0ffee2, "));
     for (const int node : {1, 2, 3})
         sayHello(node);
-    EXPECT_EQ(bench.findings(), lines("critical config.mismatch app2"));
+    EXPECT_EQ(bench.findings(), lines("warning config.mismatch app2"));
 }
 
 TEST_F(InnerAddresses, AnotherVersionGivesANodeAway)

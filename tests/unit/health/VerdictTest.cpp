@@ -226,11 +226,14 @@ TEST(Verdict, Configurations)
     bench.pingAll();
     for (const int node : {1, 2, 3})
         bench.list(node, {bench.member(1), bench.member(2), bench.member(3, u"odd"_s)});
-    EXPECT_EQ(bench.verdict(),
-              u"app3 has a different configuration from the other two; app1 and app2 are healthy on 10.11.2."_s);
+    EXPECT_EQ(
+        bench.verdict(),
+        u"The configuration hash differs on app3, and the settings were not read: either one differs, or the "
+        "hash only dates from a node's start, as it can before Mattermost 12.1; app1 and app2 are healthy on 10.11.2."_s);
     ConfigFact config;
     config.digests.insert(u"SqlSettings.MaxIdleConns"_s, "1");
     bench.answer(1, u"config"_s, {config});
+    bench.answer(2, u"config"_s, {config});
     config.digests[u"SqlSettings.MaxIdleConns"_s] = "2";
     bench.answer(3, u"config"_s, {config});
     EXPECT_EQ(bench.verdict(),

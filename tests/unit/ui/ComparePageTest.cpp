@@ -195,6 +195,21 @@ TEST_F(ComparePageTest, OverTimeListsEachChangeOnceNewestFirst)
     EXPECT_EQ(table().model()->index(0, 0).data().toString(), u"app3 restarted"_s);
 }
 
+TEST_F(ComparePageTest, OverTimeShowsBothValuesUnlessTheyAreHidden)
+{
+    const QJsonObject facts{
+        {u"keys"_s, QJsonArray{u"TeamSettings.MaxUsersPerTeam"_s, u"EmailSettings.SMTPUsername"_s}},
+        {u"values"_s, QJsonObject{{u"TeamSettings.MaxUsersPerTeam"_s, QJsonArray{u"50"_s, u"99"_s}}}}};
+    series.events = {
+        {clock.utc().addSecs(-60).toMSecsSinceEpoch(), HistoryEvent::Kind::ConfigChange, u"app1"_s, facts}};
+    clusters.seriesOfAll = &series;
+    clusters.add(nodes(3));
+    open();
+    click("compareTime");
+    EXPECT_THAT(rows(), testing::HasSubstr("TeamSettings.MaxUsersPerTeam,50,99,app1"));
+    EXPECT_THAT(rows(), testing::HasSubstr("EmailSettings.SMTPUsername,hidden,"));
+}
+
 TEST_F(ComparePageTest, OneServerIsOnlyComparedOverTime)
 {
     const ClusterKey many = clusters.add(nodes(3));

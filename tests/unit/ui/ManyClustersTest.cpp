@@ -50,6 +50,16 @@ TEST_F(ManyClustersTest, AGroupShowsItsClustersWorstFirst)
     EXPECT_EQ(model().tileCount(), 3) << "another group's filter would hide it";
 }
 
+TEST_F(ManyClustersTest, TheSidebarMarksTheWorstOnThePagesOfAnother)
+{
+    window().shell().showCluster(keys[0]);
+    auto &worst = child<QAbstractButton>("clusterMark0");
+    EXPECT_TRUE(worst.isVisible());
+    EXPECT_TRUE(worst.accessibleName().startsWith(u"chat-45: "));
+    worst.click();
+    EXPECT_EQ(window().currentCluster(), keys[45]);
+}
+
 TEST_F(ManyClustersTest, TheSelectionFollowsTheWorstUntilTheUserMovesIt)
 {
     view().setCurrentIndex(model().index(1));

@@ -29,7 +29,7 @@ TEST_F(WatchTest, ARoundOverAHealthyClusterAsksEachQuestionOnce)
         EXPECT_EQ(asked(node, Ping), 1); // in case the thorough one hangs
         EXPECT_EQ(asked(node, Status), 1);
         EXPECT_EQ(asked(node, u"/metrics"_s), 1);
-        EXPECT_EQ(asked(node, u"/api/v4/config"_s), node == 0 ? 1 : 0);
+        EXPECT_EQ(asked(node, u"/api/v4/config"_s), 1);
     }
     const auto requests = m_http.requests.size();
     m_clock.advance(600s);

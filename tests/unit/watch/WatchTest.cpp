@@ -382,13 +382,13 @@ TEST_F(WatchTest, ADifferingConfigurationIsComparedKeyByKey)
     make(file).start();
     m_clock.advance(20s);
     EXPECT_EQ(asked(0, u"/api/v4/config"_s), 1);
-    EXPECT_EQ(asked(1, u"/api/v4/config"_s), 0);
+    EXPECT_EQ(asked(1, u"/api/v4/config"_s), 1);
     m_recorded[Status] = u"cluster-status-config-mismatch"_s;
     m_clock.advance(40s);
-    // Once, and once more where a list that came later had outdated what was read; not again within the minute.
+    // Every other interval, and once more where a new hash had outdated what was read.
     for (const int node : {0, 1, 2}) {
-        EXPECT_GE(asked(node, u"/api/v4/config"_s), 1) << node;
-        EXPECT_LE(asked(node, u"/api/v4/config"_s), 2) << node;
+        EXPECT_GE(asked(node, u"/api/v4/config"_s), 2) << node;
+        EXPECT_LE(asked(node, u"/api/v4/config"_s), 3) << node;
     }
     EXPECT_TRUE(has(Code::ConfigMismatch));
 }
