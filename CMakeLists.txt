@@ -1,20 +1,25 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.25)
-set(quick OFF)
-if(DEFINED CACHE{ROLLCALL_MOLD}) # a build folder of 0.4.0 or earlier keeps its tools
-  set(quick ON)
-endif()
-option(ROLLCALL_QUICK_BUILD "Use clang, mold and ccache if installed, and optimise cold code for size" ${quick})
-if(ROLLCALL_QUICK_BUILD AND NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
-  find_program(CMAKE_CXX_COMPILER NAMES clang++ c++ REQUIRED) # clang builds Rollcall faster than g++
-endif()
+cmake_minimum_required(VERSION 4.4)
 project(rollcall VERSION 0.7.0 LANGUAGES CXX)
+# The compiler of the sanitizers, the fuzzer and the lint is clang, with the standard library of this GCC.
+include(CheckSourceCompiles)
+check_source_compiles(CXX [[
+#include <version>
+static_assert(_GLIBCXX_RELEASE >= 16);
+int main() {}
+]] ROLLCALL_HAS_GCC_16)
+if(NOT ROLLCALL_HAS_GCC_16)
+  unset(ROLLCALL_HAS_GCC_16 CACHE)
+  message(FATAL_ERROR "Rollcall needs GCC 16 or newer, and ${CMAKE_CXX_COMPILER} does not use its standard library. "
+                      "Remove ${CMAKE_BINARY_DIR}, and name the compiler in the variable CXX.")
+endif()
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set_property(CACHE CMAKE_BUILD_TYPE PROPERTY VALUE Release)
 endif()
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/installer/cmake)
+option(ROLLCALL_QUICK_BUILD "Use mold and ccache if they are installed" OFF)
 option(ROLLCALL_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(ROLLCALL_ALL_CHECKS "With sanitizers, also check alignment, dynamic types and pointer arithmetic" OFF)
 option(ROLLCALL_FUZZ "Build the fuzz targets (needs clang)" OFF)
@@ -49,12 +54,14 @@ if(NOT ROLLCALL_FUZZ)
   add_subdirectory(ui)
 
   add_executable(rollcall app/main.cpp app/Application.cpp app/Application.h)
-  # Hot rooms first: of a template that cold code has too, the linker keeps the first copy.
-  target_link_libraries(rollcall PRIVATE rollcall_logs rollcall_redaction rollcall_health rollcall_history rollcall_net
-                                         rollcall_watch rollcall_commands rollcall_ui)
+  target_link_libraries(rollcall PRIVATE rollcall_commands rollcall_ui)
   target_precompile_headers(rollcall REUSE_FROM rollcall_ui)
   # Only what a process really uses is bound: commands link the window's libraries and call none of them.
   target_link_options(rollcall PRIVATE -Wl,-z,lazy -Wl,--as-needed)
+  if(NOT ROLLCALL_SANITIZE)
+    # The packages also run where the system's standard library is older than the compiler's. Qt keeps the system's.
+    target_link_options(rollcall PRIVATE -static-libstdc++ -Wl,--exclude-libs,libstdc++.a)
+  endif()
   include(RollcallPackages)
 endif()
 if(ROLLCALL_TESTS OR ROLLCALL_FUZZ OR ROLLCALL_BENCHMARKS)

@@ -3,9 +3,8 @@
 #pragma once
 
 #include <QString>
-#include <optional>
+#include <expected>
 #include <utility>
-#include <variant>
 
 namespace rollcall {
 
@@ -23,21 +22,21 @@ template <class T>
 class [[nodiscard]] Result
 {
 public:
-    Result(T value) : m_content(std::in_place_index<0>, std::move(value)) {}     // NOLINT: implicit on purpose
-    Result(Error error) : m_content(std::in_place_index<1>, std::move(error)) {} // NOLINT: implicit on purpose
+    Result(T value) : m_content(std::in_place, std::move(value)) {}     // NOLINT: implicit on purpose
+    Result(Error error) : m_content(std::unexpect, std::move(error)) {} // NOLINT: implicit on purpose
 
-    bool ok() const { return m_content.index() == 0; }
+    bool ok() const { return m_content.has_value(); }
     explicit operator bool() const { return ok(); }
 
     /// Requires ok().
-    const T &value() const & { return *std::get_if<0>(&m_content); }
-    T &value() & { return *std::get_if<0>(&m_content); }
-    T &&value() && { return std::move(*std::get_if<0>(&m_content)); }
+    const T &value() const & { return *m_content; }
+    T &value() & { return *m_content; }
+    T &&value() && { return *std::move(m_content); }
     /// Requires !ok().
-    const Error &error() const { return *std::get_if<1>(&m_content); }
+    const Error &error() const { return m_content.error(); }
 
 private:
-    std::variant<T, Error> m_content;
+    std::expected<T, Error> m_content;
 };
 
 /// The result of an operation that returns no value.
@@ -46,14 +45,14 @@ class [[nodiscard]] Result<void>
 {
 public:
     Result() = default;
-    Result(Error error) : m_error(std::move(error)) {} // NOLINT: implicit on purpose
+    Result(Error error) : m_content(std::unexpect, std::move(error)) {} // NOLINT: implicit on purpose
 
-    bool ok() const { return !m_error.has_value(); }
+    bool ok() const { return m_content.has_value(); }
     explicit operator bool() const { return ok(); }
-    const Error &error() const { return *m_error; }
+    const Error &error() const { return m_content.error(); }
 
 private:
-    std::optional<Error> m_error;
+    std::expected<void, Error> m_content;
 };
 
 } // namespace rollcall

@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype Step = qsizetype{1} << 16;
+constexpr qsizetype PartSize = qsizetype{1} << 16;
 constexpr qsizetype LargestConfiguration = qsizetype{8} * 1024 * 1024;
 constexpr auto Shortened = "only the newest part, to keep the size limit"_L1;
 
@@ -352,7 +352,7 @@ void Staging::shorten(const QString &path, qint64 most)
 
 Result<void> Staging::computeDigests(const std::atomic<bool> &isCancelled)
 {
-    QByteArray part(Step, Qt::Uninitialized);
+    QByteArray part(PartSize, Qt::Uninitialized);
     for (BundleFile &file : d->files) {
         if (!file.hasContent() || !file.sha256.isEmpty())
             continue;
@@ -360,7 +360,7 @@ Result<void> Staging::computeDigests(const std::atomic<bool> &isCancelled)
         if (!device)
             return device.error();
         ContentDigest hash;
-        for (qint64 size = 0; (size = device.value()->read(part.data(), Step)) > 0;) {
+        for (qint64 size = 0; (size = device.value()->read(part.data(), PartSize)) > 0;) {
             hash.addData(QByteArrayView(part).first(size));
             if (isCancelled)
                 return {};
@@ -385,7 +385,7 @@ Result<void> Staging::hide(const QString &path, const std::vector<TextRange> &pa
     qint64 hiddenUntil = 0;
     bool isInWord = false;
     bool isBinary = false;
-    for (QByteArray bytes; !(bytes = device.value()->read(Step)).isEmpty(); at += bytes.size()) {
+    for (QByteArray bytes; !(bytes = device.value()->read(PartSize)).isEmpty(); at += bytes.size()) {
         isBinary = isBinary || (at == 0 && bytes.contains('\0'));
         for (qsizetype i = 0; i < bytes.size();) {
             if (at + i < hiddenUntil) {

@@ -556,7 +556,7 @@ bool Stabilizer::apply(ClusterState &state, const std::function<bool()> &isEnoug
         auto told = std::make_shared<TargetState>(*m_stable->targets[correction.target]);
         told->state = correction.state;
         std::erase_if(told->findings, [&correction](const Finding &finding) {
-            return std::ranges::find(correction.codes, finding.code) == correction.codes.end();
+            return !std::ranges::contains(correction.codes, finding.code);
         });
         m_stable->targets[correction.target] = std::move(told);
         m_corrections.pop_back();

@@ -378,8 +378,7 @@ void IntervalScheduler::probeNow(std::span<const ProbeSpecPtr> probes)
 void IntervalScheduler::probeAt(const ProbeSpecPtr &probe, TimePoint when)
 {
     Entry *entry = find(probe);
-    if (!entry || entry->isBarred || m_phase == Phase::Paused ||
-        std::ranges::find(entry->own, when) != entry->own.end())
+    if (!entry || entry->isBarred || m_phase == Phase::Paused || std::ranges::contains(entry->own, when))
         return;
     addOwn(*entry, when);
     queue(*entry);

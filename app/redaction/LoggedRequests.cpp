@@ -60,7 +60,7 @@ bool isKeyOfUpload(QByteArrayView before, QByteArrayView word)
     constexpr qsizetype KeySize = 32;
     constexpr qsizetype LongestFolder = 50;
     return word.size() == KeySize && charsOf(word).find_first_not_of("0123456789abcdef") == std::string_view::npos &&
-           charsOf(before.last(std::min(before.size(), LongestFolder))).find("/uploads/") != std::string_view::npos;
+           charsOf(before.last(std::min(before.size(), LongestFolder))).contains("/uploads/");
 }
 
 bool isPathEnd(char c)
@@ -158,8 +158,8 @@ bool isSecretOfRequest(QByteArrayView text, TextRange word)
                looksLikeToken(key);
     case '"': // Rails repeats the key among the parameters
         if (endsWithJson(before, R"("id","value":")") || endsWithJson(before, R"("id"=>")"))
-            return std::ranges::any_of(
-                RoutesWithKeys, [before](auto route) { return charsOf(before).find(route) != std::string_view::npos; });
+            return std::ranges::any_of(RoutesWithKeys,
+                                       [before](auto route) { return charsOf(before).contains(route); });
         return endsWithJson(before, R"(remote_user":")") && looksLikeToken(key);
     default:
         return false;

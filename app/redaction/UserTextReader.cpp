@@ -19,7 +19,7 @@ constexpr std::string_view Shortened = "…";
 
 bool isAmong(char c, std::string_view signs)
 {
-    return signs.find(c) != std::string_view::npos;
+    return signs.contains(c);
 }
 
 /// The end of the text if it is not there.

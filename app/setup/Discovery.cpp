@@ -57,10 +57,7 @@ struct Discovery::Entry : FoundServer
     std::unique_ptr<ConnectionTest> test;
 
     bool isRecognised() const { return !node.product.isEmpty() && !profileOf(node.product).isAnyServer; }
-    bool lists(const Entry &other) const
-    {
-        return other.namedBy == this || std::ranges::find(members, &other) != members.end();
-    }
+    bool lists(const Entry &other) const { return other.namedBy == this || std::ranges::contains(members, &other); }
     bool isWith(const Entry &other) const { return mark.matches(other.mark, lists(other) || other.lists(*this)); }
     bool isAt(const PastedNode &other) const
     {

@@ -71,7 +71,7 @@ void AnswerInbox::read(Answer &&answer)
     if (!m_parsesInPlace) {
         const HttpResult *http = answer.http();
         // A small answer waits behind a large one of the same probe, to preserve their order.
-        const bool isBehind = !m_beingRead.empty() && std::ranges::find(m_beingRead, answer.spec) != m_beingRead.end();
+        const bool isBehind = !m_beingRead.empty() && std::ranges::contains(m_beingRead, answer.spec);
         const TcpResult *tcp = answer.tcp();
         const bool isLarge = (http && http->body.size() > LargeBody) || (tcp && tcp->answer.size() > LargeBody);
         if (isBehind || isLarge) {

@@ -130,7 +130,7 @@ void AnswerRedaction::learnSession(const Secret &token)
 {
     const QWriteLocker lock(&m_lock);
     m_redaction.learnPassing(token);
-    if (std::ranges::find(m_sessions, token) == m_sessions.end())
+    if (!std::ranges::contains(m_sessions, token))
         m_sessions.push_back(token);
     if (m_sessions.size() > MostSessions)
         m_sessions.pop_front();

@@ -525,7 +525,7 @@ void Watch::Private::startCanary()
     for (std::size_t i = 0; i < m_targets.size(); ++i) {
         credentials.push_back(m_secrets->canaryCredentials(TargetId{static_cast<int>(i)}, proxyOf(m_targets[i])));
         const Product *product = m_targets[i].product;
-        if (product && std::ranges::find(products, product) == products.end())
+        if (product && !std::ranges::contains(products, product))
             products.push_back(product);
     }
     const auto observed = [this](const Observation &seen) {

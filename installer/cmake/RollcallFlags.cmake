@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # All compiler flags are on one target, which every library and program links.
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -19,7 +19,6 @@ if(ROLLCALL_QUICK_BUILD AND ROLLCALL_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 
 add_library(rollcall_flags INTERFACE)
-target_compile_features(rollcall_flags INTERFACE cxx_std_20)
 target_include_directories(rollcall_flags INTERFACE ${CMAKE_SOURCE_DIR}/app)
 target_compile_definitions(
   rollcall_flags
@@ -46,6 +45,9 @@ target_compile_options(
             -fno-omit-frame-pointer
             -fdiagnostics-color=auto)
 target_compile_options(rollcall_flags INTERFACE $<$<CONFIG:Debug>:-g1>)
+# A designated initializer names only the fields that matter. Only clang tells it from a list that is too short.
+target_compile_options(
+  rollcall_flags INTERFACE -Wno-missing-$<$<CXX_COMPILER_ID:Clang>:designated->field-initializers)
 if(ROLLCALL_WERROR)
   target_compile_options(rollcall_flags INTERFACE -Werror)
 endif()
@@ -64,9 +66,11 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Without -fpch-deps, ccache does not learn of the headers inside a precompiled one, and returns stale objects.
   target_compile_options(rollcall_flags INTERFACE -Winvalid-pch -fpch-deps)
+  # This one objects to every lookup in a table by a temporary key.
+  target_compile_options(rollcall_flags INTERFACE -Wno-dangling-reference)
   if(CMAKE_BUILD_TYPE STREQUAL "Release" OR ROLLCALL_SANITIZE)
-    # Here g++ 12 reports false null pointers in inlined library headers. Debug builds and clang-tidy still check.
-    target_compile_options(rollcall_flags INTERFACE -Wno-null-dereference)
+    # Here g++ reports these falsely, in inlined library headers. Debug builds and clang-tidy still check.
+    target_compile_options(rollcall_flags INTERFACE -Wno-null-dereference -Wno-maybe-uninitialized)
   endif()
 endif()
 if(ROLLCALL_SANITIZE)
@@ -89,34 +93,5 @@ if(ROLLCALL_QUICK_BUILD AND ROLLCALL_MOLD)
   target_link_options(rollcall_flags INTERFACE -fuse-ld=mold)
 endif()
 
-# Code that runs now and then is optimised for size, which takes the compiler a third less time.
-# Each pattern is the beginning of a path.
-set(ROLLCALL_COLD_CODE
-    "app/[^/]+$" "app/(alerts|audit|commands|demo|guide|host|kube|notify|platform|postgres|secrets|setup|trust)/"
-    "app/bundle/([A-Z]|collect|findings)" "app/(cluster|document|report)/" "app/health/(catalogue|wording)/"
-    "app/diagnosis/(checks/|Report|[A-Za-z]*Wording)"
-    "app/history/(incidents|prometheus)/" "app/products/(Apim|GitLab|MicroIntegrator|Portus)"
-    "ui/([A-Z]|bundle|dialogs|gossip|guide|help|logs|models|pages|panels|parts|setup|shell|trends|widgets)")
-# Within those: what runs for each tile.
-set(ROLLCALL_HOT_CODE "ui/models/(Board|TileContent)")
-
 # The fuzz targets link these rooms but spend little time in them. Optimising them would take half of that build.
 set(ROLLCALL_HARDLY_FUZZED "audit|diagnosis|guide|health|history|report|trust|watch")
-
-# rollcall_kind_of(PATH RESULT)
-# "cold" or "unit". The same in every build, so that all put the same files together.
-function(rollcall_kind_of path result)
-  list(JOIN ROLLCALL_COLD_CODE "|" cold)
-  set(${result} unit PARENT_SCOPE)
-  if(path MATCHES "^(${cold})" AND NOT path MATCHES "^${ROLLCALL_HOT_CODE}")
-    set(${result} cold PARENT_SCOPE)
-  endif()
-endfunction()
-
-# rollcall_optimise_for_size(TARGET UNIT)
-function(rollcall_optimise_for_size target unit)
-  if(ROLLCALL_QUICK_BUILD AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    # The precompiled header is that of the hot code, and differs only in the macro __OPTIMIZE_SIZE__.
-    set_property(SOURCE ${unit} TARGET_DIRECTORY ${target} PROPERTY COMPILE_OPTIONS -Oz -Xclang -fno-validate-pch)
-  endif()
-endfunction()

@@ -7,8 +7,7 @@
 function(rollcall_precompile target header)
   file(RELATIVE_PATH name ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir ${header})
   target_precompile_headers(${target} PRIVATE "\"${name}\"")
-  if((CMAKE_BUILD_TYPE STREQUAL "Debug" OR ROLLCALL_UNOPTIMISED) AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang"
-     AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
     # The header's inline functions are compiled once, into an object of this target, and not in every unit again.
     set(shared ${CMAKE_BINARY_DIR}/units/${target}/shared_code.cpp)
     file(CONFIGURE OUTPUT ${shared} CONTENT "")

@@ -5,7 +5,6 @@ set(ROLLCALL_UNITY_SIZE 64)
 # Files that cannot share a unit for a reason that rollcall_private_names() does not see, such as a private name that
 # a header of a neighbour declares too.
 set(ROLLCALL_COMPILED_ALONE
-    app/bundle/Staging.cpp
     app/commands/ReplayCommand.cpp
     app/health/state/Coverage.cpp
     tests/live/commands/TypedInputTest.cpp
@@ -44,7 +43,7 @@ function(rollcall_private_names file result)
 endfunction()
 
 # rollcall_unite(TARGET)
-# Puts each source into the first unit of its kind that has room and none of its private names. So these names need
+# Puts each source into the first unit that has room and none of its private names. So these names need
 # not be unique, and two private functions do not become overloads of each other. What moc makes of a header joins the
 # unit of its source.
 function(rollcall_unite target)
@@ -55,21 +54,17 @@ function(rollcall_unite target)
   foreach(source IN LISTS sources)
     cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${base} NORMALIZE OUTPUT_VARIABLE file)
     file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${file})
-    rollcall_kind_of(${path} kind)
     get_source_file_property(left_out ${file} TARGET_DIRECTORY ${target} HEADER_FILE_ONLY)
     if(left_out OR NOT path MATCHES "^(app|ui|tests)/.*\\.cpp$" OR path IN_LIST ROLLCALL_COMPILED_ALONE
        OR NOT ROLLCALL_UNITY)
       list(APPEND others ${source})
-      if(kind STREQUAL "cold" AND path IN_LIST ROLLCALL_COMPILED_ALONE)
-        rollcall_optimise_for_size(${target} ${file})
-      endif()
       continue()
     endif()
     rollcall_private_names(${file} names)
     list(TRANSFORM names REPLACE ":.*" "" OUTPUT_VARIABLE any_name)
     list(JOIN any_name "|" any_name)
     foreach(number RANGE 1 1000)
-      set(unit ${kind}_${number})
+      set(unit unit_${number})
       list(LENGTH ${unit}_paths size)
       set(clashes ${${unit}_names})
       list(FILTER clashes INCLUDE REGEX "^(${any_name}):")
@@ -86,8 +81,7 @@ function(rollcall_unite target)
   endforeach()
   rollcall_moc(${target} headers)
   foreach(header IN LISTS headers)
-    rollcall_kind_of(${header} kind)
-    set(unit ${kind}_1)
+    set(unit unit_1)
     if(DEFINED unit_of_${header})
       set(unit ${unit_of_${header}})
     endif()
@@ -108,8 +102,6 @@ function(rollcall_unite target)
     target_sources(${target} PRIVATE ${file})
     if(ROLLCALL_FUZZ AND target MATCHES "^rollcall_(${ROLLCALL_HARDLY_FUZZED})$")
       set_property(SOURCE ${file} TARGET_DIRECTORY ${target} PROPERTY COMPILE_OPTIONS -O0 -Xclang -fno-validate-pch)
-    elseif(unit MATCHES "^cold")
-      rollcall_optimise_for_size(${target} ${file})
     endif()
   endforeach()
 endfunction()

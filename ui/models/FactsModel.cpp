@@ -45,7 +45,7 @@ public:
         row.isDim = m_isDim;
         if (severity != Severity::Info)
             row.severity = static_cast<int>(severity);
-        if (std::ranges::find(rows, row) == rows.end()) // one probe may give both the plain and the deep health
+        if (!std::ranges::contains(rows, row)) // one probe may give both the plain and the deep health
             rows.push_back(std::move(row));
     }
 

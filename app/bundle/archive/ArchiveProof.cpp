@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype Step = qsizetype{1} << 16;
+constexpr qsizetype PartSize = qsizetype{1} << 16;
 
 /// A short text without what is found in it; the same if nothing is.
 QString cleaned(const QString &text, const SecretSearch &search)
@@ -49,14 +49,14 @@ Result<ProofHits> findSecrets(const QString &archive, const SecretSearch &search
     const qint64 total = std::accumulate(entries.begin(), entries.end(), qint64{1},
                                          [](qint64 sum, const ZipEntry &entry) { return sum + entry.size; });
     ProofHits hits;
-    QByteArray part(Step, Qt::Uninitialized);
+    QByteArray part(PartSize, Qt::Uninitialized);
     qint64 done = 0;
     for (const ZipEntry &entry : entries) {
         hits.isInPath = hits.isInPath || !search.find(entry.name).empty();
         const std::unique_ptr<QIODevice> device = opened.value()->read(entry.path);
         SecretSearch::Run run(search);
         PackedSearch packed(search);
-        for (qint64 size = 0; device != nullptr && (size = device->read(part.data(), Step)) > 0; done += size) {
+        for (qint64 size = 0; device != nullptr && (size = device->read(part.data(), PartSize)) > 0; done += size) {
             run.take(QByteArrayView(part).first(size));
             packed.take(QByteArrayView(part).first(size));
             progress(double(done) / double(total));

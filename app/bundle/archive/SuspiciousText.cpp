@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype Step = qsizetype{1} << 16;
+constexpr qsizetype PartSize = qsizetype{1} << 16;
 constexpr qsizetype Before = 100; ///< how far a key may begin before its value
 constexpr qsizetype LongestWord = 1024;
 constexpr QByteArrayView PublicKey = "MFkwEwYHKoZIzj0CAQ";
@@ -130,9 +130,9 @@ void SuspiciousText::search(bool isLast)
 void SuspiciousText::take(QByteArrayView chunk)
 {
     while (!chunk.isEmpty()) {
-        const QByteArrayView part = chunk.first(std::min(chunk.size(), Step));
+        const QByteArrayView part = chunk.first(std::min(chunk.size(), PartSize));
         m_text.append(part.data(), part.size());
-        if (m_text.size() >= Step)
+        if (m_text.size() >= PartSize)
             search(false);
         chunk = chunk.sliced(part.size());
     }
@@ -155,7 +155,7 @@ QStringList suspiciousFiles(const BundleContent &content, const std::atomic<bool
             continue;
         SuspiciousText text;
         bool isBinary = false;
-        for (QByteArray part; !(part = device.value()->read(Step)).isEmpty() && !isCancelled;) {
+        for (QByteArray part; !(part = device.value()->read(PartSize)).isEmpty() && !isCancelled;) {
             text.take(part);
             isBinary = isBinary || part.contains('\0');
         }

@@ -25,7 +25,7 @@ bool isOfKey(char c)
 
 bool endsValue(char c)
 {
-    return static_cast<uchar>(c) <= ' ' || std::string_view("\"'\\`,;&<>{}[]()|").find(c) != std::string_view::npos;
+    return static_cast<uchar>(c) <= ' ' || std::string_view("\"'\\`,;&<>{}[]()|").contains(c);
 }
 
 bool indicatesSecret(QByteArrayView key)

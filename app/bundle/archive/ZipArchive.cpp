@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype Step = qsizetype{1} << 16;
+constexpr qsizetype PartSize = qsizetype{1} << 16;
 
 class ZipReader final : public ContentDevice
 {
@@ -140,10 +140,10 @@ std::unique_ptr<QIODevice> ZipArchive::read(const QString &path) const
 
 Result<void> ZipArchive::checkContent(const std::atomic<bool> &isCancelled) const
 {
-    QByteArray part(Step, Qt::Uninitialized);
+    QByteArray part(PartSize, Qt::Uninitialized);
     for (const ZipEntry &entry : m_entries) {
         const std::unique_ptr<QIODevice> device = read(entry.path);
-        while (device != nullptr && !isCancelled && device->read(part.data(), Step) > 0) {
+        while (device != nullptr && !isCancelled && device->read(part.data(), PartSize) > 0) {
         }
         if (device != nullptr && hasFailed(*device))
             return Error{u"bundle.malformed"_s, u"%1: %2 is damaged"_s.arg(m_path, entry.path)};

@@ -55,8 +55,7 @@ void addStateGaps(const ClusterState &state, Staging &staging, std::vector<Bundl
         if (settings.isNode() && !settings.token && !settings.login && !profileOf(settings.product).isAnyServer)
             list(BundleFile::Status::Skipped,
                  u"the cluster file has no token or login, which logs and settings need"_s);
-        if (!target->facts.reachability.isLive() &&
-            std::ranges::find(gaps, settings.name, &BundleGap::node) == gaps.end())
+        if (!target->facts.reachability.isLive() && !std::ranges::contains(gaps, settings.name, &BundleGap::node))
             gaps.push_back({settings.name, u"it does not answer"_s});
     }
 }

@@ -155,7 +155,7 @@ void RequestCollector::shareLogs()
         largest = std::max(largest, shares[i]);
         spare -= lengths[i] > 0 ? shares[i] : 0;
     }
-    const bool areKnown = std::ranges::find(lengths, 0) == lengths.end();
+    const bool areKnown = !std::ranges::contains(lengths, 0);
     for (Task *log : logs)
         log->share = std::min(largest + (areKnown ? spare : std::min(spare, 3 * largest)), m_options.mostLogBytes);
     if (!m_staging)

@@ -86,7 +86,7 @@ ClusterStatePtr compose(const ClusterState &change, const ClusterState &present,
         for (; line != samples.lines.end() && line->key.target == target->settings.seriesName(); ++line)
             addFigures(*target, *line, *state);
         for (const Finding &finding : state->findings) {
-            if (std::ranges::find(finding.targets, target->id) == finding.targets.end())
+            if (!std::ranges::contains(finding.targets, target->id))
                 continue;
             target->findings.push_back(finding);
             if (finding.code == Code::NodeUnreachable || finding.code == Code::ProxyUnreachable)
