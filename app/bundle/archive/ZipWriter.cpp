@@ -34,7 +34,7 @@ struct Deflater
 };
 
 /// Gives one input, already compressed, to the library, which deletes this object.
-struct Source
+struct ZipSource
 {
     const ZipInput &input;
     std::unique_ptr<Deflater> deflater;
@@ -79,7 +79,7 @@ struct Source
 
     static zip_int64_t call(void *state, void *data, zip_uint64_t length, zip_source_cmd_t command)
     {
-        auto *self = static_cast<Source *>(state);
+        auto *self = static_cast<ZipSource *>(state);
         switch (command) {
         case ZIP_SOURCE_SUPPORTS:
             return zip_source_make_command_bitmap(ZIP_SOURCE_OPEN, ZIP_SOURCE_READ, ZIP_SOURCE_CLOSE, ZIP_SOURCE_STAT,
@@ -124,8 +124,8 @@ quint16 dosTime(const QTime &time)
 
 bool add(zip_t *archive, const ZipInput &input, const QDateTime &time)
 {
-    auto *state = new Source{input, nullptr};
-    zip_source_t *source = zip_source_function(archive, &Source::call, state);
+    auto *state = new ZipSource{input, nullptr};
+    zip_source_t *source = zip_source_function(archive, &ZipSource::call, state);
     if (source == nullptr) {
         delete state;
         return false;
