@@ -17,7 +17,6 @@ using namespace std::chrono_literals;
 namespace {
 
 using Status = BundleFile::Status;
-using Scope = CollectOffer::Scope;
 
 /// Of a cluster with many nodes, so that this computer's connection is not overrun.
 constexpr int MostAtOnce = 64;
@@ -90,23 +89,25 @@ void RequestCollector::addTask(std::size_t index)
     const CollectOffer &offer = offers[index];
     const auto isSame = [&](const auto &task) {
         const CollectOffer &other = offers[task->offers.front()];
-        return offer.scope == Scope::Cluster ? other.scope == Scope::Cluster && other.name == offer.name
-                                             : other.isLog() && other.target == offer.target;
+        return offer.scope == CollectOffer::Scope::Cluster
+                   ? other.scope == CollectOffer::Scope::Cluster && other.name == offer.name
+                   : other.isLog() && other.target == offer.target;
     };
-    const auto same = offer.scope == Scope::Node ? m_tasks.end() : std::find_if(m_tasks.begin(), m_tasks.end(), isSame);
-    if (offer.scope == Scope::MissingLogs) {
+    const auto same =
+        offer.scope == CollectOffer::Scope::Node ? m_tasks.end() : std::find_if(m_tasks.begin(), m_tasks.end(), isSame);
+    if (offer.scope == CollectOffer::Scope::MissingLogs) {
         if (same != m_tasks.end())
             (*same)->sharedLog = index;
         return;
     }
-    if (offer.scope == Scope::Cluster && same != m_tasks.end()) {
+    if (offer.scope == CollectOffer::Scope::Cluster && same != m_tasks.end()) {
         (*same)->offers.push_back(index);
         return;
     }
     auto task = std::make_unique<Task>();
     task->offers = {index};
     task->item.name = offer.name;
-    if (offer.scope == Scope::Node)
+    if (offer.scope == CollectOffer::Scope::Node)
         task->item.node = m_source.state()->target(offer.target).settings.name;
     m_tasks.push_back(std::move(task));
 }
@@ -459,7 +460,7 @@ BundleFile RequestCollector::describe(const Task &task) const
     const CollectOffer &own = m_source.offers()[task.offers[task.current]];
     BundleFile file;
     file.node = task.item.node;
-    file.path = own.scope == Scope::Node ? QString(u"nodes/"_s % file.node % u'/' % own.path) : own.path;
+    file.path = own.scope == CollectOffer::Scope::Node ? QString(u"nodes/"_s % file.node % u'/' % own.path) : own.path;
     file.source = offerOf(task).ways.front().source;
     file.collectedAt = m_clock.utc();
     return file;
