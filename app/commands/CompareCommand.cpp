@@ -4,7 +4,12 @@
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/archive/OpenedFiles.h"
 #include "bundle/findings/BundleLayout.h"
+#include "commands/ChangeReport.h"
 #include "commands/ComparisonReport.h"
+#include "commands/WindowHistory.h"
+#include "diagnosis/EventDetector.h"
+#include "history/StoredHistory.h"
+#include "history/StoredReadings.h"
 #include "platform/BackgroundTask.h"
 #include <QJsonDocument>
 #include <QTimer>
@@ -31,25 +36,32 @@ Result<ClusterInventory> inventoryOfFiles(const QStringList &paths)
 
 OptionRows CompareCommand::options()
 {
-    return clusterOptions({});
+    return clusterOptions({{"history"_L1, {}, "list the changes of one watched cluster, newest first"_L1}});
 }
 
 Result<CommandMaker> CompareCommand::readArguments(CommandArguments &arguments)
 {
     if (const Result<void> builtIn = arguments.readBuiltIn(arguments.invocation().isDemo); !builtIn)
         return builtIn.error();
-    Wish sources = arguments.resolved(arguments.paths(), SavedNames::AfterFolders);
+    QStringList sources = arguments.resolved(arguments.paths(), SavedNames::AfterFolders);
     const bool hasEmpty = sources.contains(QString());
     if (arguments.invocation().isDemo)
         sources.append(QString());
     if (hasEmpty || sources.isEmpty() || (sources.size() > 2 && !std::ranges::any_of(sources, isConfigurationFile)))
         return usageError(
             u"compare takes one or two sources: cluster files, bundles, support packets or --demo; or any number of configurations"_s);
-    return MakerOf<CompareCommand>::with(std::move(sources));
+    const bool wantsHistory = arguments.isSet(u"history"_s);
+    if (wantsHistory && (sources.size() != 1 || sources.front().isEmpty() || isConfigurationFile(sources.front()) ||
+                         isBundleOrLog(sources.front())))
+        return usageError(u"--history takes one cluster file, or the name of a saved cluster"_s);
+    return MakerOf<CompareCommand>::with(Wish{std::move(sources), wantsHistory});
 }
 
-CompareCommand::CompareCommand(Invocation invocation, Wish sources, Terminal terminal)
-    : m_invocation(std::move(invocation)), m_unread(std::move(sources)), m_terminal(terminal)
+CompareCommand::CompareCommand(Invocation invocation, Wish wish, Terminal terminal)
+    : m_invocation(std::move(invocation)),
+      m_unread(std::move(wish.sources)),
+      m_wantsHistory(wish.wantsHistory),
+      m_terminal(terminal)
 {}
 
 Result<void> CompareCommand::start()
@@ -107,9 +119,39 @@ void CompareCommand::endRound()
 {
     m_engine->limit().stop();
     m_engine->watch().disconnect(this);
+    if (m_wantsHistory)
+        return printHistory(*m_engine->watch().state());
     ClusterInventory inventory = inventoryOf(*m_engine->watch().state());
     inventory.unread = m_engine->problems();
     take(std::move(inventory));
+}
+
+/// What is stored, and what has changed since. Only a watch stores that.
+void CompareCommand::printHistory(const ClusterState &state)
+{
+    const QString folder = historyOf(m_invocation.file, *state.file);
+    if (folder.isEmpty())
+        return take(Error{u"history.empty"_s, u"no history is kept for %1; watch it first"_s.arg(m_invocation.file)});
+    Result<std::vector<HistoryEvent>> events = storedhistory::events(folder);
+    if (!events)
+        return take(events.error());
+    if (std::exchange(m_isFinished, true))
+        return;
+    events.value().append_range(EventDetector(storedreadings::read(folder)).take(state));
+    std::ranges::stable_sort(events.value(), {}, &HistoryEvent::at);
+    const std::vector<ChangeEntry> entries = changeHistory(events.value());
+    QStringList gaps = m_engine->problems();
+    for (const NodeInventory &node : inventoryOf(state).nodes) {
+        if (!node.config && !node.file.isRead)
+            gaps << u"the settings of %1 could not be read now"_s.arg(Wording::plain(node.name));
+    }
+    for (const QString &gap : m_invocation.isQuiet ? QStringList() : gaps)
+        complain(m_terminal.errors, gap);
+    if (m_invocation.isJson)
+        m_terminal.out.write(QJsonDocument(changesJson(entries)).toJson(QJsonDocument::Indented));
+    else if (!m_invocation.isQuiet)
+        m_terminal.out.write(changesText(entries, m_invocation.file));
+    Q_EMIT finished(!entries.empty() ? 1 : gaps.isEmpty() ? 0 : ExitUnknown);
 }
 
 void CompareCommand::take(Result<ClusterInventory> inventory)

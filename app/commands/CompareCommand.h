@@ -13,13 +13,16 @@ namespace rollcall {
 class CompareCommand final : public Command
 {
 public:
-    /// The paths of the sources; an empty one is the built-in cluster.
-    using Wish = QStringList;
+    struct Wish
+    {
+        QStringList sources; ///< their paths; an empty one is the built-in cluster
+        bool wantsHistory = false;
+    };
 
     static OptionRows options();
     static Result<CommandMaker> readArguments(CommandArguments &arguments);
 
-    CompareCommand(Invocation invocation, Wish sources, Terminal terminal);
+    CompareCommand(Invocation invocation, Wish wish, Terminal terminal);
 
     Result<void> start() override;
     void interrupt() override;
@@ -28,11 +31,13 @@ private:
     void readNext();
     void readCluster(const QString &path);
     void endRound();
+    void printHistory(const ClusterState &state);
     void take(Result<ClusterInventory> inventory);
     void print();
 
     Invocation m_invocation;
     QStringList m_unread;
+    bool m_wantsHistory;
     Terminal m_terminal;
     std::vector<ClusterInventory> m_inventories;
     std::unique_ptr<CommandWatch> m_engine;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideWish.h"
+#include "guide/procedure/WantedSettings.h"
 
 #include "base/Duration.h"
 #include "base/NearestWord.h"
@@ -159,7 +160,7 @@ Result<GuideRequest> GuideWish::requestFor(const ClusterFile &file) const
     if (kind().subject == GuideSubject::KeptItems)
         choices.values.insert(CleanUp::ChosenKey, subjects.join(u' '));
     if (kind().subject == GuideSubject::Keys)
-        choices.keys = subjects;
+        wantedsettings::put(choices, subjects);
     if (kind().needsName())
         choices.node = subjects.value(0);
     if (kind().subject == GuideSubject::NodeOrAll && !subjects.isEmpty()) {

@@ -115,7 +115,7 @@ void ChangeSuspects::add(const HistoryEvent &event)
         add(event, u"version"_s, {{u"version"_s, true}, {u"from"_s, facts[u"from"]}, {u"to"_s, facts[u"to"]}});
     } else if (event.kind == PluginChange && facts[u"from"] != ""_L1) { // a new one does nothing until it is enabled
         add(event, (facts.contains(u"enabled") ? u"state "_s : u"plugin "_s) + facts[u"plugin"].toString(), facts);
-    } else if (event.kind == ConfigChange) {
+    } else if (event.kind == ConfigChange && !facts.contains(u"file")) { // an edited file need not be in force
         for (const QJsonValue key : facts[u"keys"].toArray({u""_s})) {
             QJsonObject change{{u"setting"_s, key}};
             change.insert(u"from", facts[u"values"][key.toString()][0]);

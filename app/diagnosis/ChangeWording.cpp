@@ -48,25 +48,19 @@ const char *templateOf(const HistoryEvent &event)
 bool isSaidBetter(const HistoryEvent &event, const std::vector<HistoryEvent> &events)
 {
     constexpr qint64 Together = 60'000;
-    return event.kind == HistoryEvent::Kind::ConfigChange && !event.facts.contains("keys"_L1) &&
-           std::ranges::any_of(events, [&event](const HistoryEvent &other) {
-               return other.target == event.target && std::abs(other.at - event.at) < Together &&
-                      (other.kind == HistoryEvent::Kind::VersionChange || other.facts.contains("keys"_L1) ||
-                       other.facts.contains("enabled"_L1));
+    return event.isOnlyOfHash() && std::ranges::any_of(events, [&event](const HistoryEvent &other) {
+               return std::abs(other.at - event.at) < Together && other.explainsHashOf(event.target);
            });
 }
 
-} // namespace
-
-QString changeText(const HistoryEvent &event, const QString &targets, const Wording &wording)
+QString undatedText(const HistoryEvent &event, const QString &targets, const Phrases &phrases)
 {
     const char *text = templateOf(event);
     if (!text)
         return {};
-    const Phrases phrases(wording.language(), nullptr);
     QJsonObject change = event.facts;
     if (const QJsonValue key = event.facts[u"keys"][0], values = event.facts[u"values"][key.toString()];
-        values.isArray() && event.facts[u"keys"][1].isUndefined())
+        values[0].isString() && values[1].isString() && event.facts[u"keys"][1].isUndefined())
         change = {{u"setting"_s, key}, {u"from"_s, values[0]}, {u"to"_s, values[1]}};
     if (change.contains(u"setting") || change.contains(u"enabled"))
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
@@ -79,6 +73,31 @@ QString changeText(const HistoryEvent &event, const QString &targets, const Word
                                 fact("to"),
                                 fact("plugin"),
                                 {"keys", phrases.list(namesIn(event.facts.value("keys"_L1)), 3)}});
+}
+
+} // namespace
+
+QString changeText(const HistoryEvent &event, const QString &targets, const Wording &wording)
+{
+    const Phrases phrases(wording.language(), nullptr);
+    QString text = undatedText(event, targets, phrases);
+    if (text.isEmpty() || !event.isSeenLate())
+        return text;
+    return phrases.say({QT_TRANSLATE_NOOP("Wording", "{change} (seen then; it may be up to {span} older)")},
+                       {{"change", text}, {"span", phrases.duration(Milliseconds(event.at - event.notBefore))}});
+}
+
+QString incidentReason(const HistoryEvent &event, const Wording &wording)
+{
+    const QString code = event.facts[u"code"].toString();
+    const auto known = codeFromName(code);
+    if (!known)
+        return Wording::plain(code, 120);
+    Finding finding;
+    finding.code = *known;
+    finding.severity = severityFromName(event.facts[u"severity"].toString()).value_or(Severity::Warning);
+    finding.evidence = event.facts[u"evidence"].toObject();
+    return wording.shortReason(finding);
 }
 
 std::vector<ChangeLine> changeLines(const std::vector<HistoryEvent> &events, const Wording &wording)

@@ -18,4 +18,7 @@ QString changeText(const HistoryEvent &event, const QString &targets, const Word
 /// The latest ten, oldest first. The same change on several targets is one line.
 std::vector<ChangeLine> changeLines(const std::vector<HistoryEvent> &events, const Wording &wording);
 
+/// A short description of the finding behind an incident's event; its code if this version does not know it.
+QString incidentReason(const HistoryEvent &event, const Wording &wording);
+
 } // namespace rollcall

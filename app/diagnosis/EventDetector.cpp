@@ -25,6 +25,22 @@ bool hasMovedOn(const TargetState &before, const TargetState &after)
 
 } // namespace
 
+EventDetector::EventDetector(const LastReadings &readings)
+{
+    for (const auto &[name, read] : readings)
+        m_last[name].read = read;
+}
+
+LastReadings EventDetector::readings(qint64 since) const
+{
+    LastReadings readings;
+    for (const auto &[name, last] : m_last) {
+        if (std::max({last.read.version.at, last.read.plugins.at, last.read.settings.at, last.read.file.at}) > since)
+            readings.emplace(name, last.read);
+    }
+    return readings;
+}
+
 void EventDetector::takeTarget(const TargetState &target, qint64 at)
 {
     const QString name = target.settings.seriesName();
@@ -40,11 +56,13 @@ void EventDetector::takeTarget(const TargetState &target, qint64 at)
         m_events.push_back({at, HistoryEvent::Kind::Failover, name, {}});
     // A value that is temporarily unknown is no change.
     if (target.version && !target.settings.isProxy) {
-        if (last.version && *last.version != *target.version)
-            m_events.push_back({at, HistoryEvent::Kind::VersionChange, name, fromTo(*last.version, *target.version)});
-        last.version = target.version;
+        const auto was = std::exchange(last.read.version, {*target.version, at});
+        if (was.at > 0 && was.value != *target.version)
+            m_events.push_back(
+                {at, HistoryEvent::Kind::VersionChange, name, fromTo(was.value, *target.version), was.gapBegan()});
     }
     takeSettings(target, last, at);
+    takeFile(target, last, at);
     takePlugins(target, last, at);
 }
 
@@ -63,16 +81,29 @@ void EventDetector::takeSettings(const TargetState &target, Last &last, qint64 a
     const ConfigFact *config = current(target.facts.config);
     if (!config || target.facts.config->at == last.settingsAt)
         return;
-    const qint64 unread = (m_now - std::exchange(last.settingsAt, target.facts.config->at)) / Milliseconds(1);
+    last.settingsAt = target.facts.config->at;
+    const auto was = std::exchange(last.read.settings, {*config, at - (m_now - last.settingsAt) / Milliseconds(1)});
     const qint64 hashedAt = std::exchange(last.hashChangedAt, 0);
-    const SettingChanges changes = SettingChanges::between(std::exchange(last.settings, *config), *config);
-    const bool isDated = hashedAt > 0 && at - hashedAt < LongestDelay;
+    const SettingChanges changes = SettingChanges::between(was.value, *config);
+    const bool isDated = hashedAt > 0 && at - hashedAt < LongestDelay && !was.isOfEarlierWatch;
     const HistoryEvent event{isDated ? hashedAt : at, HistoryEvent::Kind::ConfigChange, target.settings.seriesName(),
-                             changes.facts, isDated ? 0 : at - unread};
+                             changes.facts, isDated ? 0 : std::min(was.at, at)};
     if (!changes.facts.isEmpty())
         m_events.push_back(event);
     for (const auto &[plugin, isEnabled] : changes.plugins.asKeyValueRange())
         takeSwitch(plugin, isEnabled, last, event);
+}
+
+void EventDetector::takeFile(const TargetState &target, Last &last, qint64 at)
+{
+    const Boxed<FileSettings> &file = target.facts.settingsFile;
+    if (!file || !file->isRead)
+        return;
+    const auto was = std::exchange(last.read.file, {*file, at});
+    if (was.value.values == file->values)
+        return;
+    if (const QJsonObject facts = SettingChanges::between(was.value, *file).facts; !facts.isEmpty())
+        m_events.push_back({at, HistoryEvent::Kind::ConfigChange, target.settings.seriesName(), facts, was.gapBegan()});
 }
 
 /// Both the settings and the plugin's status show it, each at its own time.
@@ -92,7 +123,7 @@ void EventDetector::takePlugins(const TargetState &target, Last &last, qint64 at
     const PluginsFact *fact = current(target.facts.plugins);
     if (!fact || last.pluginsAt == target.facts.plugins->at)
         return;
-    const qint64 readBefore = at - (m_now - std::exchange(last.pluginsAt, target.facts.plugins->at)) / Milliseconds(1);
+    last.pluginsAt = target.facts.plugins->at;
     QMap<QString, QString> own;
     QMap<QString, bool> running;
     for (const PluginState &plugin : fact->plugins) {
@@ -107,7 +138,9 @@ void EventDetector::takePlugins(const TargetState &target, Last &last, qint64 at
     if ((own.isEmpty() && !fact->plugins.empty()) ||
         (reachability.beganWhileWatched && last.pluginsAt < reachability.answersSince + target.settings.startupGrace))
         return;
-    const QMap<QString, QString> before = std::exchange(last.plugins, own).value_or(own);
+    const auto was = std::exchange(last.read.plugins, {own, at - (m_now - last.pluginsAt) / Milliseconds(1)});
+    const QMap<QString, QString> before = was.at > 0 ? was.value : own;
+    const qint64 readBefore = std::min(was.at, at);
     QStringList plugins = before.keys() + own.keys();
     plugins.removeDuplicates();
     for (const QString &plugin : std::as_const(plugins)) {

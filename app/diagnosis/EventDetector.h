@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagnosis/HistoryEvent.h"
+#include "diagnosis/LastReadings.h"
 #include "health/state/ClusterState.h"
 #include <map>
 #include <set>
@@ -15,27 +16,32 @@ namespace rollcall {
 class EventDetector
 {
 public:
+    EventDetector() = default;
+    /// Goes on from an earlier watch.
+    explicit EventDetector(const LastReadings &readings);
+
     std::vector<HistoryEvent> take(const ClusterState &state);
+    /// Leaves out the nodes that were not read since then: UTC, milliseconds since 1970.
+    LastReadings readings(qint64 since) const;
 
 private:
     struct Last
     {
+        LastReading read;
         std::optional<TimePoint> restart; ///< the newest one reported
-        std::optional<QString> version;
         std::optional<QString> configHash;
         std::optional<bool> wasReplica;
         QString pod;
-        ConfigFact settings;
         TimePoint settingsAt;
-        QMap<QString, bool> running;                   ///< by plugin, according to its status
-        QMap<QString, bool> switched;                  ///< by plugin, as last reported
-        qint64 hashChangedAt = 0;                      ///< if that was after the settings were read
-        std::optional<QMap<QString, QString>> plugins; ///< versions
+        QMap<QString, bool> running;  ///< by plugin, according to its status
+        QMap<QString, bool> switched; ///< by plugin, as last reported
+        qint64 hashChangedAt = 0;     ///< if that was after the settings were read
         TimePoint pluginsAt;
     };
 
     void takeTarget(const TargetState &target, qint64 at);
     void takeSettings(const TargetState &target, Last &last, qint64 at);
+    void takeFile(const TargetState &target, Last &last, qint64 at);
     void takePlugins(const TargetState &target, Last &last, qint64 at);
     void takeSwitch(const QString &plugin, bool isEnabled, Last &last, HistoryEvent event);
     void takeWork(const ClusterState &state, qint64 at);

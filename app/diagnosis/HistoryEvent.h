@@ -13,7 +13,7 @@ struct HistoryEvent
     enum class Kind {
         Restart,        ///< the target's process restarted
         VersionChange,  ///< `from`, `to`
-        ConfigChange,   ///< the target's configuration hash changed, or the settings in `keys`, with `values`
+        ConfigChange,   ///< the target's configuration hash changed, or the settings that SettingChanges names
         GuidedStep,     ///< a step of a guided procedure: `step`
         IncidentOpened, ///< `code`, `severity`, `evidence`
         IncidentClosed, ///< the same
@@ -28,7 +28,16 @@ struct HistoryEvent
     Kind kind = Kind::Restart;
     QString target;       ///< a node's name, `proxy`, or empty for the cluster
     QJsonObject facts;    ///< English keys; values are safe to display
-    qint64 notBefore = 0; ///< if it may have happened well before `at`: the last reading without it; not stored
+    qint64 notBefore = 0; ///< if it may have happened well before `at`: the last reading without it
+
+    /// Too long after that reading for `at` to stand for the time of the change.
+    bool isSeenLate() const { return notBefore > 0 && at - notBefore > qint64{3} * 60'000; }
+    bool isOnlyOfHash() const { return kind == Kind::ConfigChange && !facts.contains(u"keys"); }
+    /// Whether it is a reason for that node's configuration hash to change.
+    bool explainsHashOf(const QString &node) const
+    {
+        return target == node && (kind == Kind::VersionChange || facts.contains(u"keys") || facts.contains(u"enabled"));
+    }
     bool operator==(const HistoryEvent &) const = default;
 };
 

@@ -4,6 +4,7 @@
 
 #include "history/HistoryFolders.h"
 #include "history/StoredHistory.h"
+#include "history/StoredReadings.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/samples/ObservationSamples.h"
 #include "history/samples/SampleStore.h"
@@ -36,6 +37,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
       m_folder(folder),
       m_retention(file.retention),
       m_book(std::make_unique<IncidentTracker>()),
+      m_events(storedreadings::read(folder)),
       m_incidents(storedhistory::incidentsIn(folder)),
       m_samples(std::make_unique<SampleStore>(
           SampleStore::Options{.path = storedhistory::samplesIn(folder), .retention = file.retention})),
@@ -63,6 +65,8 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
 ClusterHistory::~ClusterHistory()
 {
     saveProgress();
+    if (m_watched)
+        saveReadings();
     m_samples->flush(m_clock.utc().toMSecsSinceEpoch());
 }
 
@@ -131,8 +135,7 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     m_isWatching = !state->isPaused;
     if (!m_book->isDue(*state))
         return;
-    for (const HistoryEvent &event : m_events.take(*state))
-        m_samples->add(event);
+    takeEvents(*state);
     m_samples->flush(state->utc.toMSecsSinceEpoch());
     // The next ids are not known while the file is read. But a disk that hangs must not stop the alerts.
     m_takenAt = m_takenAt == TimePoint::min() ? state->at : m_takenAt;
@@ -173,6 +176,27 @@ void ClusterHistory::forgetOld(qint64 now)
         m_samples->setAgeLimit(limit + ForgetEvery.count());
         m_recorder->setAgeLimit(limit + ForgetEvery.count());
     });
+}
+
+void ClusterHistory::takeEvents(const ClusterState &state)
+{
+    const std::vector<HistoryEvent> events = m_events.take(state);
+    for (const HistoryEvent &event : events)
+        m_samples->add(event);
+    // Sooner at first, while the nodes are read one by one. After a kill, a change is only dated less closely.
+    const qint64 rest = std::clamp<qint64>(state.startedAt.msecsTo(state.utc) / 2, 10'000, 600'000);
+    if (!events.empty() || std::abs(state.utc.toMSecsSinceEpoch() - m_readingsSavedAt) >= rest)
+        saveReadings();
+}
+
+/// Only after the events that they led to: a kill in between repeats a change instead of losing it.
+void ClusterHistory::saveReadings()
+{
+    m_readingsSavedAt = m_utc.toMSecsSinceEpoch();
+    m_samples->afterStoring(
+        [folder = m_folder, readings = m_events.readings(m_readingsSavedAt - m_retention.hour.count())] {
+            storedreadings::write(folder, readings);
+        });
 }
 
 /// What grows without being news, and which a kill must not lose.

@@ -98,6 +98,8 @@ Q_SIGNALS:
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
     bool isFollowing() const;
+    void takeEvents(const ClusterState &state);
+    void saveReadings();
     void saveProgress();
     void forgetOld(qint64 now);
     void takeOver();
@@ -118,6 +120,7 @@ private:
     std::map<qint64, UptimeSpan> m_unsavedUptime; ///< by start
     std::vector<Incident> m_saved;                ///< the open ones, as last written
     bool m_isWatching = false;
+    qint64 m_readingsSavedAt = 0; ///< UTC
     TimePoint m_uptimeSavedAt = TimePoint::min();
     IncidentStore m_incidents;
     std::unique_ptr<SampleStore> m_samples;

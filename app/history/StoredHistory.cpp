@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/StoredHistory.h"
 
+#include "history/CborMap.h"
 #include "history/RowSalvage.h"
 #include "history/incidents/IncidentTables.h"
 #include "history/samples/SampleFile.h"
@@ -76,6 +77,14 @@ QString incidentsIn(const QString &folder)
 QString recordingIn(const QString &folder)
 {
     return folder % u"/recording.sqlite"_s;
+}
+
+Result<std::vector<HistoryEvent>> events(const QString &folder)
+{
+    const auto file = SampleFile::open(samplesIn(folder), {}, {}, Database::Mode::ReadOnly);
+    if (!file)
+        return file.error();
+    return file.value()->read({.keys = {}, .from = 0, .to = LatestUtc}, {}, {}).events;
 }
 
 Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int columns)

@@ -24,6 +24,9 @@ QString recordingIn(const QString &folder);
 /// All series, each with at most `columns` points, and the events.
 Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int columns);
 
+/// All that are kept, oldest first.
+Result<std::vector<HistoryEvent>> events(const QString &folder);
+
 // A damaged file is an error, unless `damage` is given: then these return what is readable, and say so there in
 // English.
 

@@ -36,6 +36,7 @@ CompareCards::CompareCards(const Theme &theme, QWidget *parent)
     for (QWidget *part : std::initializer_list<QWidget *>{m_settings, m_noSettings, m_fold, m_expected})
         card->body()->addWidget(part);
     connect(m_fold, &Fold::toggled, m_expected, &QWidget::setVisible);
+    connect(m_settings, &TextGridView::linkPressed, this, &CompareCards::linkPressed);
     m_softwareCard->setFlush();
     m_softwareCard->body()->addWidget(m_software);
     m_gapsCard->body()->addWidget(m_gaps);

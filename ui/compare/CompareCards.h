@@ -23,6 +23,9 @@ public:
 
     void setSheet(const CompareSheet &sheet);
 
+Q_SIGNALS:
+    void linkPressed(const QString &link);
+
 protected:
     void resizeEvent(QResizeEvent *event) override;
 

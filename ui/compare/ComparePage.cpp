@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/ComparePage.h"
 #include "bundle/findings/BundleLayout.h"
+#include "history/ClusterHistory.h"
 #include "platform/SavedFile.h"
 #include "redaction/PeopleFilter.h"
 #include "redaction/ServerNames.h"
 #include "ui/compare/CompareCards.h"
 #include "ui/models/NodeValues.h"
 #include "ui/models/OpenedBundle.h"
+#include "ui/models/TimeComparison.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Card.h"
@@ -49,6 +51,7 @@ ComparePage::ComparePage(const PageContext &context, bool hasGuide, QWidget *par
     body->addWidget(m_empty, 1);
 
     connect(m_open, &QPushButton::clicked, this, &Page::openWanted);
+    connect(m_cards, &CompareCards::linkPressed, this, &ComparePage::follow);
     connect(m_cancel, &QPushButton::clicked, this, [this] { m_reader.read({Mode::Bundles}); });
     connect(&m_reader, &CompareReader::changed, this, [this] {
         if (m_opened && listProducts()) // the files have told which there are
@@ -235,7 +238,8 @@ void ComparePage::read()
     if (mode() != Mode::Bundles && (isAlone || nodes->isHidden()))
         m_mode->setCurrentIndex(int(isAlone ? Mode::Time : Mode::Nodes));
     nodes->setHidden(isAlone);
-    m_reader.read({mode(), m_cluster, m_product->currentData().toString(), m_before, m_after, openedFiles()});
+    m_reader.read({mode(), m_cluster, m_product->currentData().toString(), m_before, m_after, openedFiles(),
+                   m_hasGuide && !m_clusters.isRecorded()});
     m_isAwaited = true;
     showSheet();
     askForSettings();
@@ -244,7 +248,7 @@ void ComparePage::read()
 /// Of a single server, or of very many, the watch seldom reads whole configurations by itself.
 void ComparePage::askForSettings()
 {
-    if (mode() != Mode::Nodes || !m_cluster.isOpen() || !m_clusters.whyNotAsked(m_cluster).isEmpty())
+    if (mode() == Mode::Bundles || !m_cluster.isOpen() || !m_clusters.whyNotAsked(m_cluster).isEmpty())
         return;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     const auto isDue = [now = m_clusters.now()](const TargetStatePtr &target) {
@@ -272,7 +276,7 @@ CompareSheet ComparePage::shownSheet() const
     CompareSheet sheet = m_reader.sheet();
     const QString filter = m_filter->text().trimmed();
     const TextGrid matching = sheet.settings.filtered(filter, false);
-    sheet.settings = matching.filtered({}, m_scope->currentIndex() == 0);
+    sheet.settings = matching.filtered({}, mode() != Mode::Time && m_scope->currentIndex() == 0);
     sheet.expected = sheet.expected.filtered(filter, false);
     sheet.software = sheet.software.filtered(filter, false);
     if (!filter.isEmpty())
@@ -296,7 +300,7 @@ void ComparePage::showSheet()
                                                   : tr("Differences %1").arg(words::count(differences)));
     m_scope->segment(1)->setText(all == 0 ? tr("All") : tr("All %1").arg(words::count(static_cast<double>(all))));
     m_mode->segment(int(Mode::Time))->setVisible(Page::hasContent());
-    m_scope->setVisible(!isOfBundles);
+    m_scope->setVisible(mode() == Mode::Nodes);
     m_product->setVisible(mode() == Mode::Nodes && m_product->count() > 1);
     m_files->setVisible(isOfBundles);
     m_export->setEnabled(!isEmpty);
@@ -311,6 +315,24 @@ void ComparePage::showSheet()
         const QString result = differences > 0 ? m_scope->segment(0)->text() : whole.noDifference;
         speech::say(*this, speech::sentences(QStringList{whole.emptyTitle, whole.emptyText, result} + shown.gaps));
     }
+}
+
+void ComparePage::follow(const QString &link)
+{
+    const QString subject = link.section(u' ', 1);
+    if (link.startsWith(TimeComparison::UndoLink))
+        return Q_EMIT wanted({.page = u"guide"_s, .search = u"config-change "_s + subject});
+    const qint64 began = subject.toLongLong();
+    const auto show = [this, began](std::vector<Incident> &&incidents) {
+        const auto found = std::ranges::find_if(incidents, [began](const Incident &each) {
+            return each.isRoot() && each.openedAt.toMSecsSinceEpoch() == began;
+        });
+        Q_EMIT wanted({.page = u"incidents"_s, .incident = found == incidents.end() ? 0 : found->id});
+    };
+    if (ClusterHistory *history = m_clusters.history(m_cluster))
+        m_findingIncident = history->readIncidents(began, began + 1, 100, show);
+    else
+        show({});
 }
 
 void ComparePage::exportSheet()

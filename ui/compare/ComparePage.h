@@ -51,9 +51,11 @@ private:
     CompareSheet shownSheet() const;
     void showSheet();
     void exportSheet();
+    void follow(const QString &link);
 
     bool m_hasGuide;
     CompareReader m_reader;
+    Job m_findingIncident;
     QString m_before;
     QString m_after;
     QStringList m_products;

@@ -4,6 +4,7 @@
 
 #include "base/TypedText.h"
 #include "guide/plan/DataPlan.h"
+#include "guide/procedure/WantedSettings.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Label.h"
@@ -14,7 +15,6 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
-#include <QRegularExpression>
 #include <QShortcut>
 #include <QSignalBlocker>
 #include <QTimer>
@@ -196,16 +196,14 @@ void GuideForm::connectControls()
     connect(m_reboots, &QCheckBox::clicked, this,
             [this](bool isOn) { m_draft.setValue(u"reboots"_s, isOn ? u"yes"_s : QString()); });
     connect(m_typing, &QTimer::timeout, this, [this] {
-        static const QRegularExpression separators(u"[\\s,;]+"_s);
         // An item's text says more than its version.
         const int item = m_version->findText(m_version->currentText());
         const QString version =
             item < 0 ? m_version->currentText().section(u", "_s, 0, 0) : m_version->itemData(item).toString();
-        const QStringList keys = m_keys->text().split(separators, Qt::SkipEmptyParts);
         if (m_draft.isUpgrade() && version.trimmed() != m_draft.request().to)
             m_draft.setVersion(version);
-        if (m_draft.needsKeys() && keys != m_draft.request().keys)
-            m_draft.setKeys(keys);
+        if (m_draft.needsKeys())
+            m_draft.setKeys(wantedsettings::wordsOf(m_keys->text()));
     });
 }
 
@@ -236,9 +234,11 @@ bool GuideForm::isInstallAsked() const
     return !m_install->parentWidget()->isHidden();
 }
 
-void GuideForm::setKeys(const QStringList &keys)
+void GuideForm::setKeys(const QString &line)
 {
-    m_keys->setText(keys.join(u", "_s));
+    const QStringList keys = wantedsettings::wordsOf(line);
+    m_keys->setText(wantedsettings::line(keys));
+    m_keys->setCursorPosition(0);
     m_draft.setKeys(keys);
 }
 

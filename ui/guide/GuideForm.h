@@ -31,7 +31,7 @@ public:
     void setInstallAsked(bool isAsked);
     bool isInstallAsked() const;
     /// As if the user had typed them.
-    void setKeys(const QStringList &keys);
+    void setKeys(const QString &line);
     /// The built-in cluster gets a soak time of seconds.
     void setRehearsal(bool isRehearsal);
 

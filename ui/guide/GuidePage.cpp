@@ -248,7 +248,7 @@ void GuidePage::reveal(const Link &link)
     else if (!words.isEmpty() && (m_draft.isUpgrade() || m_draft.request().kind().isDatabaseUpgrade()))
         m_draft.setVersion(words.front());
     else if (!words.isEmpty())
-        m_form->setKeys(words);
+        m_form->setKeys(words.join(u' '));
     const TargetId chosen = m_draft.isRepair() && !link.target.isValid() ? oddNodeOf(*m_draft.state()) : link.target;
     QString node;
     for (const TargetStatePtr &target : m_draft.state()->targets) {

@@ -116,9 +116,11 @@ void CompareReader::readEvents(const QDateTime &now)
     if (!series)
         return finish(
             {.emptyTitle = tr("No history is kept"), .emptyText = m_clusters.historyTrouble(m_subject.cluster)});
-    const SeriesQuery query{{}, now.addDays(-TimeComparison::Days).toMSecsSinceEpoch(), now.toMSecsSinceEpoch()};
+    const SeriesQuery query{{}, 0, now.toMSecsSinceEpoch()};
     m_reading = series->read(query, [this, today = now.toLocalTime().date()](SeriesAnswer &&answer) {
-        run([events = std::move(answer.events), today] { return TimeComparison::of(events, today); });
+        run([events = std::move(answer.events), today, canUndo = m_subject.canUndo] {
+            return TimeComparison::of(events, today, canUndo);
+        });
     });
 }
 

@@ -27,6 +27,7 @@ public:
         QString before = {}; ///< a path, like `after`
         QString after = {};
         QStringList files = {}; ///< of the opened bundle, whose configurations add to what the cluster has
+        bool canUndo = false;
         bool operator==(const Subject &) const = default;
     };
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideDraft.h"
+#include "guide/procedure/WantedSettings.h"
 
 #include "base/TypedText.h"
 #include "cluster/Roles.h"
@@ -241,8 +242,10 @@ void GuideDraft::setNode(const QString &name)
 
 void GuideDraft::setKeys(const QStringList &keys)
 {
-    m_request.choices.keys = keys;
-    revise();
+    const ProcedureRequest before = m_request.choices;
+    wantedsettings::put(m_request.choices, keys);
+    if (m_request.choices != before)
+        revise();
 }
 
 void GuideDraft::setConfigInDatabase(bool isInDatabase)

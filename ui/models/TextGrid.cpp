@@ -34,7 +34,9 @@ QStringList wholeTexts(const TextGrid::Row &row)
 {
     QStringList texts;
     for (const TextGrid::Cell &cell : row.cells)
-        texts << (cell.details.isEmpty() ? cell.text : cell.details);
+        texts << (row.isHeading && !cell.link.isEmpty() ? QString()
+                  : cell.details.isEmpty()              ? cell.text
+                                                        : cell.details);
     return texts;
 }
 
@@ -56,10 +58,16 @@ TextGrid TextGrid::filtered(const QString &filter, bool isOnlyNotable) const
 {
     const QStringList parts = filter.split(u' ', Qt::SkipEmptyParts);
     TextGrid result{columns, {}};
+    const Row *heading = nullptr; // until a row below it is kept
     for (const Row &row : rows) {
-        if ((row.severity || !isOnlyNotable) &&
-            std::ranges::all_of(parts, [&row](const QString &word) { return fitsWord(row, word); }))
+        if (row.isHeading) {
+            heading = &row;
+        } else if ((row.severity || !isOnlyNotable) &&
+                   std::ranges::all_of(parts, [&row](const QString &word) { return fitsWord(row, word); })) {
+            if (heading)
+                result.rows.push_back(*std::exchange(heading, nullptr));
             result.rows.push_back(row);
+        }
     }
     return result;
 }

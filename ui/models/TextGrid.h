@@ -35,6 +35,7 @@ struct TextGrid
         Look look = Look::Plain;
         bool isCode = false;
         QString details = {}; ///< what the text shortens
+        QString link = {};    ///< what the view reports if it is pressed
         bool operator==(const Cell &) const = default;
     };
 
@@ -43,6 +44,8 @@ struct TextGrid
         QString key; ///< keeps the selection across updates
         std::vector<Cell> cells;
         std::optional<Severity> severity = {}; ///< absent: nothing stands out
+        int spans = 1;                         ///< the columns that its first cell takes
+        bool isHeading = false;                ///< of the rows up to the next one
         bool operator==(const Row &) const = default;
     };
 
@@ -51,7 +54,7 @@ struct TextGrid
 
     /// The number of rows with a severity.
     int notable() const;
-    /// The rows that contain every word of `filter`, and none of those that begin with `!`.
+    /// The rows that contain every word of `filter`, and none of those that begin with `!`, with their headings.
     TextGrid filtered(const QString &filter, bool isOnlyNotable) const;
     QString toCsv() const;
     QString toMarkdown() const;

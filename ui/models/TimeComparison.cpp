@@ -2,85 +2,78 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/TimeComparison.h"
 #include "diagnosis/ChangeWording.h"
+#include "guide/procedure/WantedSettings.h"
 #include "ui/models/Words.h"
-#include <QJsonArray>
-#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-void TimeComparison::addRows(TextGrid &grid, const HistoryEvent &event, const QStringList &targets, const QDate &today)
+TextGrid::Row TimeComparison::headingOf(const ChangeEntry &entry, const QDate &today, bool canUndo)
 {
-    using Kind = CompareWords::Kind;
-    using Cell = TextGrid::Cell;
-    const Cell nodes = CompareWords::list(targets);
-    const Cell when{words::moment(QDateTime::fromMSecsSinceEpoch(event.at), today), Cell::Look::Muted};
-    const auto add = [&](const Cell &what, const Cell &before, const Cell &after, std::optional<Severity> severity) {
-        grid.rows.push_back(
-            {QString::number(event.at) + what.text + event.target, {what, before, after, nodes, when}, severity});
-    };
-    const auto addValues = [&](Kind kind, const QString &key) {
-        const auto side = [&](QStringView name, Cell::Look look) {
-            const QString text = event.facts.value(name).toString();
-            return Cell{CompareWords::value(kind, text.isEmpty() ? QJsonValue() : QJsonValue(text)), look,
-                        kind == Kind::Setting};
-        };
-        add({CompareWords::name(kind, key)}, side(u"from", Cell::Look::Plain), side(u"to", Cell::Look::Odd),
-            Severity::Info);
-    };
-    if (event.kind == HistoryEvent::Kind::VersionChange) {
-        addValues(Kind::Version, {});
-    } else if (event.kind == HistoryEvent::Kind::PluginChange) {
-        addValues(Kind::Plugin, event.facts.value(u"plugin").toString());
-    } else if (event.kind != HistoryEvent::Kind::ConfigChange) {
-        add({changeText(event, nodes.text, words::wording())}, {}, {}, std::nullopt);
-    } else if (!event.facts.contains(u"keys")) {
-        addValues(Kind::Setting, u"configHash"_s);
-    } else {
-        for (const QJsonValue key : event.facts.value(u"keys").toArray()) {
-            const QJsonValue values = event.facts[u"values"][key.toString()];
-            const auto side = [&values](int place, Cell::Look look) {
-                return Cell{CompareWords::value(Kind::Setting, values[place]), look, true};
-            };
-            const Cell name{CompareWords::name(Kind::Setting, key.toString()), Cell::Look::Plain, true};
-            if (values.isArray())
-                add(name, side(0, Cell::Look::Plain), side(1, Cell::Look::Odd), Severity::Info);
-            else
-                add(name, {tr("hidden"), Cell::Look::Muted}, {tr("hidden, changed"), Cell::Look::Muted},
-                    Severity::Info);
-        }
-    }
+    const auto moment = [&today](qint64 at) { return words::moment(QDateTime::fromMSecsSinceEpoch(at), today); };
+    const QString when =
+        entry.notBefore == 0 ? moment(entry.at)
+        : entry.wasUnwatched
+            ? tr("Between %1 and %2, while nothing was watching").arg(moment(entry.notBefore), moment(entry.at))
+            : tr("Between %1 and %2").arg(moment(entry.notBefore), moment(entry.at));
+    TextGrid::Row row{.cells = {{when}, {}, {}, {}}, .spans = 3, .isHeading = true};
+    if (const QStringList settings = wantedsettings::undoing(entry); canUndo && !settings.isEmpty())
+        row.cells.back() = {.text = tr("Undo…"), .link = UndoLink + wantedsettings::line(settings)};
+    return row;
 }
 
-CompareSheet TimeComparison::of(const std::vector<HistoryEvent> &events, const QDate &today)
+TextGrid::Row TimeComparison::rowOf(const ChangeEntry::Row &change)
 {
-    constexpr qint64 Together = 120'000;
+    using enum ChangeEntry::Row::Kind;
+    using Look = TextGrid::Cell::Look;
+    const CompareWords::Kind kind = change.kind == Version                                ? CompareWords::Kind::Version
+                                    : change.kind == Plugin || change.kind == PluginState ? CompareWords::Kind::Plugin
+                                                                                          : CompareWords::Kind::Setting;
+    const auto side = [&](const QJsonValue &value, const QString &hidden, Look look) -> TextGrid::Cell {
+        if (value.isUndefined())
+            return {hidden, Look::Muted};
+        if (value.isBool())
+            return {value.toBool() ? tr("enabled") : tr("disabled"), look};
+        return {CompareWords::value(kind, value), look, kind == CompareWords::Kind::Setting};
+    };
+    const QString name = CompareWords::name(kind, change.kind == Hash ? u"configHash"_s : change.key);
+    return {.cells = {{name, Look::Plain, change.kind == Setting},
+                      side(change.before, tr("hidden"), Look::Muted),
+                      side(change.after, tr("hidden, changed"), Look::Plain),
+                      CompareWords::list(change.nodes)},
+            .severity = Severity::Info};
+}
+
+CompareSheet TimeComparison::of(const std::vector<HistoryEvent> &events, const QDate &today, bool canUndo)
+{
     constexpr std::size_t Most = 1000;
-    std::vector<std::pair<const HistoryEvent *, QStringList>> groups;
-    for (const HistoryEvent &event : events) {
-        if (changeText(event, {}, words::wording()).isEmpty())
-            continue;
-        const auto recent = std::ranges::partition_point(
-            groups, [&event](const auto &group) { return event.at - group.first->at >= Together; });
-        const auto like = std::find_if(recent, groups.end(), [&event](const auto &group) {
-            return group.first->kind == event.kind && group.first->facts == event.facts &&
-                   !group.second.contains(event.target);
-        });
-        (like == groups.end() ? groups.emplace_back(&event, QStringList()) : *like).second.append(event.target);
-    }
     CompareSheet sheet;
-    sheet.settings.columns = {{tr("Change"), 1.7}, {tr("Before")}, {tr("After")}, {tr("Nodes")}, {tr("Seen at")}};
-    for (; !groups.empty() && sheet.settings.rows.size() < Most; groups.pop_back())
-        addRows(sheet.settings, *groups.back().first, groups.back().second, today);
-    sheet.noDifference = tr("No change of versions, plugins or settings was seen while Rollcall was watching. This "
-                            "goes back %1 days at most.")
-                             .arg(Days);
-    sheet.gaps
-        << tr("Changes made while Rollcall was not watching are missing, as are those older than %1 days.").arg(Days)
-        << tr("Values that may be secret or personal are hidden, as are lists and long texts.");
-    if (!groups.empty())
-        sheet.gaps << tr("Only the latest %1 changes are listed.").arg(sheet.settings.rows.size());
+    sheet.settings.columns = {{tr("Change"), 1.9}, {tr("Before")}, {tr("After")}, {tr("Nodes"), 0.9}};
+    sheet.noDifference = tr("No change of versions, plugins or settings was seen.");
+    sheet.gaps << tr("Values that may be secret or personal are hidden, as are lists and long texts.");
+    std::vector<TextGrid::Row> &rows = sheet.settings.rows;
+    for (const ChangeEntry &entry : changeHistory(events)) {
+        if (rows.size() >= Most) {
+            sheet.gaps << tr("Only the latest %1 changes are listed.").arg(sheet.settings.notable());
+            break;
+        }
+        const auto add = [&, first = rows.size()](TextGrid::Row row) {
+            row.key = u"%1 %2"_s.arg(entry.at).arg(rows.size() - first);
+            rows.push_back(std::move(row));
+        };
+        const auto addLine = [&add](const TextGrid::Cell &cell) { add({.cells = {cell, {}, {}, {}}, .spans = 4}); };
+        add(headingOf(entry, today, canUndo));
+        for (const ChangeEntry::Row &change : entry.rows)
+            add(rowOf(change));
+        if (entry.moreSettings > 0)
+            addLine({tr("and %n more setting(s)", nullptr, entry.moreSettings), TextGrid::Cell::Look::Muted});
+        if (const auto &incident = entry.incident)
+            addLine({.text = tr("%1 later, an incident began: %2")
+                                 .arg(words::age(Milliseconds(incident->at - entry.at)),
+                                      incidentReason(*incident, words::wording())),
+                     .link = IncidentLink + QString::number(incident->at)});
+    }
     return sheet;
 }
 

@@ -2,24 +2,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "diagnosis/HistoryEvent.h"
+#include "diagnosis/ChangeHistory.h"
 #include "ui/models/CompareSheet.h"
 
 namespace rollcall {
 
-/// The changes among a cluster's events, newest first. The same change on several nodes is one row.
+/// A cluster's history of changes as a table, newest first.
 class TimeComparison
 {
     Q_DECLARE_TR_FUNCTIONS(TimeComparison)
 
 public:
-    static constexpr int Days = 30;
+    /// How the links begin. The settings follow as the guide's form takes them, or the time at which the incident
+    /// began.
+    static constexpr QLatin1StringView UndoLink{"undo "}, IncidentLink{"incident "};
 
     /// `events`: oldest first.
-    static CompareSheet of(const std::vector<HistoryEvent> &events, const QDate &today);
+    static CompareSheet of(const std::vector<HistoryEvent> &events, const QDate &today, bool canUndo);
 
 private:
-    static void addRows(TextGrid &grid, const HistoryEvent &event, const QStringList &targets, const QDate &today);
+    static TextGrid::Row headingOf(const ChangeEntry &entry, const QDate &today, bool canUndo);
+    static TextGrid::Row rowOf(const ChangeEntry::Row &change);
 };
 
 } // namespace rollcall

@@ -381,24 +381,6 @@ QString momentText(qint64 at)
     return words::moment(QDateTime::fromMSecsSinceEpoch(at), {});
 }
 
-namespace {
-
-/// A short description of an incident's finding; its code if this version does not know it.
-QString reason(const HistoryEvent &event)
-{
-    QString code = fact(event, "code"_L1);
-    const auto known = codeFromName(code);
-    if (!known)
-        return code;
-    Finding finding;
-    finding.code = *known;
-    finding.severity = severityFromName(fact(event, "severity"_L1)).value_or(Severity::Warning);
-    finding.evidence = event.facts.value("evidence"_L1).toObject();
-    return words::wording().shortReason(finding);
-}
-
-} // namespace
-
 QString eventText(const HistoryEvent &event)
 {
     const QString target = event.target.isEmpty()       ? Trends::tr("The cluster")
@@ -414,9 +396,9 @@ QString eventText(const HistoryEvent &event)
     case HistoryEvent::Kind::Failover:
         return changeText(event, target, words::wording());
     case HistoryEvent::Kind::IncidentOpened:
-        return Trends::tr("%1: %2 (began)").arg(target, reason(event));
+        return Trends::tr("%1: %2 (began)").arg(target, incidentReason(event, words::wording()));
     case HistoryEvent::Kind::IncidentClosed:
-        return Trends::tr("%1: %2 (over)").arg(target, reason(event));
+        return Trends::tr("%1: %2 (over)").arg(target, incidentReason(event, words::wording()));
     case HistoryEvent::Kind::WatchStarted:
         return Trends::tr("Rollcall started watching");
     case HistoryEvent::Kind::ClockSetBack:

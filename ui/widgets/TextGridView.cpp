@@ -17,6 +17,8 @@
 #include <QTextLayout>
 #include <QtMath>
 #include <algorithm>
+#include <map>
+#include <numeric>
 
 using namespace Qt::StringLiterals;
 
@@ -128,6 +130,13 @@ double gridIndent(const TextGrid::Column &column)
     return column.node >= 0 ? 1.75 : 0;
 }
 
+Theme::Text gridFont(const TextGrid::Row &row, const TextGrid::Cell &cell)
+{
+    if (row.isHeading && cell.link.isEmpty())
+        return Theme::Text::Title;
+    return cell.isCode ? Theme::Text::Mono : Theme::Text::Body;
+}
+
 class TextGridDelegate final : public QStyledItemDelegate
 {
 public:
@@ -143,8 +152,9 @@ public:
         const Tone tone =
             cell.look == Look::Tick ? Tone::Ok : toneOf(m_model.rowAt(index).severity.value_or(Severity::Info));
         const bool isOdd = cell.look == Look::Odd;
+        const bool isHeading = m_model.rowAt(index).isHeading;
         painter->save();
-        paintCell(*painter, option, colours, isOdd ? colours.tint(tone) : QColor());
+        paintCell(*painter, option, colours, isOdd ? colours.tint(tone) : isHeading ? colours.window : QColor());
         if (isOdd && !option.state.testFlag(QStyle::State_HasFocus)) // so that it does not depend on colour alone
             painter->fillRect(QRect(option.rect.topLeft(), QSize(2, option.rect.height())), colours.shape(tone));
         if (cell.look == Look::Tick || cell.look == Look::Marked) {
@@ -155,9 +165,11 @@ public:
         }
         if (cell.look != Look::Tick) {
             const QRect rect = gridTextRect(m_theme, option.rect, gridIndent(cell));
-            painter->setPen(isOdd ? colours.ink(tone) : cell.look == Look::Muted ? colours.secondary : colours.text);
-            GridText(cell.text, m_theme.font(cell.isCode ? Theme::Text::Mono : Theme::Text::Body), rect.width())
-                .paint(*painter, rect);
+            painter->setPen(isOdd                      ? colours.ink(tone)
+                            : !cell.link.isEmpty()     ? colours.accent
+                            : cell.look == Look::Muted ? colours.secondary
+                                                       : colours.text);
+            GridText(cell.text, m_theme.font(gridFont(m_model.rowAt(index), cell)), rect.width()).paint(*painter, rect);
         }
         painter->restore();
     }
@@ -246,6 +258,14 @@ TextGridView::TextGridView(const Theme &theme, const QString &name, const QStrin
     setVerticalScrollMode(ScrollPerPixel);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     connect(&theme, &Theme::changed, this, &TextGridView::arrange);
+    setMouseTracking(true);
+    connect(this, &QTableView::entered, this, [this](const QModelIndex &at) {
+        viewport()->setCursor(m_model->cellAt(at).link.isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
+    });
+    connect(this, &QTableView::clicked, this, [this](const QModelIndex &at) {
+        if (const QString link = m_model->cellAt(at).link; !link.isEmpty())
+            Q_EMIT linkPressed(link);
+    });
 }
 
 const TextGrid &TextGridView::grid() const
@@ -264,6 +284,12 @@ void TextGridView::setGrid(TextGrid grid)
     const bool wasSelected = selectionModel()->hasSelection();
     const int scrolled = verticalScrollBar()->value();
     m_model->setGrid(std::move(grid));
+    clearSpans();
+    for (int at = 0; const TextGrid::Row &each : m_model->grid().rows) {
+        if (each.spans > 1)
+            setSpan(at, 0, 1, each.spans);
+        ++at;
+    }
     arrange();
     if (const QModelIndex now = m_model->index(row, std::min(current.column(), m_model->columnCount({}) - 1));
         now != currentIndex())
@@ -298,14 +324,16 @@ int TextGridView::fitInto(int room)
     }
     horizontalHeader()->setFixedHeight(head);
 
-    GridRuler body(m_theme, m_theme.font(Theme::Text::Body));
-    GridRuler code(m_theme, m_theme.font(Theme::Text::Mono));
+    std::map<Theme::Text, GridRuler> rulers;
+    for (const Theme::Text font : {Theme::Text::Body, Theme::Text::Mono, Theme::Text::Title})
+        rulers.try_emplace(font, m_theme, m_theme.font(font));
     int total = horizontalHeader()->isHidden() ? 0 : head;
     for (int at = 0; const TextGrid::Row &row : grid().rows) {
         int height = 0;
         for (std::size_t column = 0; column < widths.size(); ++column) {
             const TextGrid::Cell &cell = row.cells[column];
-            height = std::max(height, (cell.isCode ? code : body).height(cell.text, widths[column], gridIndent(cell)));
+            const int width = column == 0 ? std::reduce(widths.begin(), widths.begin() + row.spans) : widths[column];
+            height = std::max(height, rulers.at(gridFont(row, cell)).height(cell.text, width, gridIndent(cell)));
         }
         setRowHeight(at++, height);
         total += height;
@@ -354,6 +382,12 @@ void TextGridView::keyPressEvent(QKeyEvent *event)
             texts << cell.text;
         QGuiApplication::clipboard()->setText(texts.join(u'\t'));
         return;
+    }
+    if (before.isValid() && QList<int>{Qt::Key_Return, Qt::Key_Enter, Qt::Key_Space}.contains(event->key())) {
+        for (const TextGrid::Cell &cell : m_model->rowAt(before).cells) {
+            if (const QString link = cell.link; !link.isEmpty())
+                return Q_EMIT linkPressed(link);
+        }
     }
     QTableView::keyPressEvent(event);
     for (QWidget *outer = parentWidget(); outer && currentIndex() != before; outer = outer->parentWidget()) {

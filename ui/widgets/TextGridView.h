@@ -24,6 +24,10 @@ public:
     const TextGrid &grid() const;
     void setHeightLimit(int height);
 
+Q_SIGNALS:
+    /// By a click on the link, or Enter or Space in its row.
+    void linkPressed(const QString &link);
+
 protected:
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
     void keyPressEvent(QKeyEvent *event) override;

@@ -215,6 +215,32 @@ QString digestOf(const ConfigFact &config)
     return QString::fromLatin1(hash.result().left(8).toHex());
 }
 
+/// Absent if the values that were named do not settle it.
+static std::optional<NodeResult> hasWantedSettings(const GateContext &context, const Known<ConfigFact> &config)
+{
+    const QStringList read = config.value.values.keys();
+    bool areAllSeen = context.wantsNothingElse;
+    for (const auto &[key, value] : context.wantedSettings.asKeyValueRange()) {
+        const auto own = std::ranges::find_if(
+            read, [&key](const QString &each) { return each.compare(key, Qt::CaseInsensitive) == 0; });
+        if (own == read.end() || config.value.unreadable.contains(*own))
+            areAllSeen = false;
+        else if (config.value.values[*own] != value)
+            return NodeResult{Verdict::NotYet,
+                              QT_TRANSLATE_NOOP("Wording", "On {nodes}, {setting} is not “{value}” yet."),
+                              nullptr,
+                              {{u"setting"_s, key}, {u"value"_s, value}},
+                              config.at};
+    }
+    if (!areAllSeen)
+        return std::nullopt;
+    return NodeResult{Verdict::Holds,
+                      QT_TRANSLATE_NOOP("Wording", "The new values are in force on {nodes}."),
+                      nullptr,
+                      {},
+                      config.at};
+}
+
 NodeResult configurationChanged(const Judging &judging, const TargetState &node)
 {
     const Known<MembershipFact> *list = judging.fresh(node, node.facts.membership);
@@ -224,8 +250,13 @@ NodeResult configurationChanged(const Judging &judging, const TargetState &node)
         before = found == judging.context.before->end() ? nullptr : &found->second;
     }
     const Known<ConfigFact> *config = judging.fresh(node, node.facts.config);
+    const bool wantsValues = !judging.context.wantedSettings.isEmpty() && node.facts.config;
+    if (const auto settled = wantsValues && config ? hasWantedSettings(judging.context, *config) : std::nullopt)
+        return *settled;
     const bool hasDigests = before && !before->configDigest.isEmpty();
-    const bool hasHashes = list && node.configHash && before && !before->configHash.isEmpty();
+    // A hash does not tell which values there are.
+    const bool hasHashes =
+        list && node.configHash && before && !before->configHash.isEmpty() && (config || !wantsValues);
     // Without a digest from before, only a hash can tell. Waiting brings none from before, nor one from a node alone.
     const bool isHopeless = !hasDigests && (!before || before->configHash.isEmpty() ||
                                             (listsNobody(list) && judging.livePeers(node).empty()));

@@ -132,6 +132,8 @@ struct GateContext
     /// The only node that this computer reached through the proxy before the procedure; see gates::stickyNodeOf().
     QString stickyNode = {};
     const soak::Comparison *trial = nullptr;
+    QMap<QString, QString> wantedSettings = {}; ///< by key, the values that a change is to end with
+    bool wantsNothingElse = false;              ///< they are all that changes
 };
 
 struct GateResult

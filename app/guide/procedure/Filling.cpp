@@ -9,6 +9,7 @@
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/ScriptFiles.h"
 #include "guide/procedure/Templates.h"
+#include "guide/procedure/WantedSettings.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -97,6 +98,8 @@ private:
                                                   : need == "node"_L1 ? u"which node it is about has to be said"_s
                                                                       : u"a version is missing or is none"_s);
         }
+        if (Result<void> wanted = wantedsettings::check(m_request); !wanted)
+            return wanted;
         // A rollback does not run the command, and must stay possible whatever its journal holds.
         return m_request.undo.isEmpty() ? checkOwnCommand(m_request.values.value(u"command"_s)) : Result<void>();
     }
@@ -562,7 +565,7 @@ private:
             else if (name == "places"_L1)
                 made.values.insert(name, placesOf(within(Scope::Own, nodes)));
             else if (name == "keys"_L1)
-                made.values.insert(name, namesValue(m_request.keys));
+                made.values.insert(name, wantedsettings::shown(m_request));
             else
                 made.values.insert(name, m_values->value(name, first));
         }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/Rehearsal.h"
+#include "guide/procedure/WantedSettings.h"
 
 #include <array>
 
@@ -96,6 +97,7 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
     const QString version = plan.request.values.value(plan.isRollback() ? u"pgFrom"_s : u"pgTo"_s,
                                                       isOwnUpgrade && plan.isRollback() ? plan.request.from : plan.to);
     const QStringList nodes = step.nodes.isEmpty() || (installs && plan.isRollback()) ? plan.nodes : step.nodes;
+    const QMap<QString, QString> wanted = wantedsettings::of(plan.request);
     QStringList commands;
     for (const Row &row : Rows) {
         if (row.step != name)
@@ -103,8 +105,11 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         const QString command = QString(row.command).replace("{to}"_L1, version);
         const QStringList keys = command.contains("{key}"_L1) ? plan.keys : QStringList{QString()};
         for (const QString &node : command.contains("{node}"_L1) ? nodes : QStringList{QString()}) {
-            for (const QString &key : keys)
-                commands.append(QString(command).replace("{node}"_L1, node).replace("{key}"_L1, key));
+            for (const QString &key : keys) {
+                commands.append(wanted.contains(key)
+                                    ? u"set %1 %2 %3"_s.arg(node, key, wanted[key].isEmpty() ? u"\"\""_s : wanted[key])
+                                    : QString(command).replace("{node}"_L1, node).replace("{key}"_L1, key));
+            }
         }
     }
     return commands;

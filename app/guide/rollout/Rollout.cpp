@@ -5,6 +5,7 @@
 #include "base/Utc.h"
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
+#include "guide/procedure/WantedSettings.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/RolloutReport.h"
@@ -224,6 +225,8 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
     context.before = &m_state.before;
     context.stopped = &stopped;
     context.trial = trial();
+    context.wantedSettings = wantedsettings::of(m_state.plan->request);
+    context.wantsNothingElse = context.wantedSettings.size() == m_state.plan->request.keys.size();
     context.requests = &m_requests;
     context.statement = statementFor(m_state, gate);
     if (!m_hasProxySpread)

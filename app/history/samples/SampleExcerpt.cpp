@@ -7,7 +7,6 @@
 #include "history/samples/SampleReader.h"
 #include "history/samples/SampleTables.h"
 
-#include <QJsonDocument>
 #include <QVariant>
 #include <algorithm>
 #include <cmath>
@@ -75,12 +74,7 @@ public:
                 return true;
             // What this computer noticed on waking had happened earlier. On the hour, the next excerpt begins instead.
             const HistoryEvent *late = m_excerpt.to % HourMs == 0 ? nullptr : twinNear(m_excerpt.to, Waking);
-            return (!late ||
-                    m_tables.run(
-                        "DELETE FROM event WHERE at = ? AND kind = ? AND target = coalesce(?, '') AND facts = ?",
-                        {late->at, int(late->kind), late->target,
-                         QString::fromUtf8(QJsonDocument(late->facts).toJson(QJsonDocument::Compact))})) &&
-                   m_tables.writeEvent(event);
+            return (!late || m_tables.removeEvent(*late)) && m_tables.writeEvent(event);
         });
     }
 

@@ -87,6 +87,8 @@ std::vector<HistoryEvent> SampleReader::eventsOf(qint64 from, qint64 to)
                           .kind = static_cast<HistoryEvent::Kind>(kind),
                           .target = rows->value(2).toString(),
                           .facts = QJsonDocument::fromJson(rows->value(3).toString().toUtf8()).object()});
+        HistoryEvent &event = events.back();
+        event.notBefore = std::max<qint64>(0, std::min(event.facts.take(u"notBefore").toInteger(), event.at));
     }
     return events;
 }

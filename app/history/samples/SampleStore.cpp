@@ -58,7 +58,7 @@ public:
     {
         // Another copy of the program stores the same samples. Keeping them would duplicate them
         // once this copy takes over.
-        if (m_status.trouble == StoreTrouble::Locked || m_status.trouble == StoreTrouble::TooNew)
+        if (!isOwnFile())
             return;
         m_waiting.insert(m_waiting.end(), std::make_move_iterator(samples.begin()),
                          std::make_move_iterator(samples.end()));
@@ -69,11 +69,14 @@ public:
             m_events.erase(m_events.begin(), m_events.end() - static_cast<std::ptrdiff_t>(m_options.mostWaiting));
     }
 
+    void afterStoring(const std::function<void()> &work) { m_afterStoring = isOwnFile() ? work : nullptr; }
+
     void flush(qint64 now)
     {
         if (m_file && m_file->database().hasLostLock()) {
             m_waiting.clear();
             m_events.clear();
+            m_afterStoring = nullptr;
             open();
         }
         if (m_status.trouble != StoreTrouble::None) {
@@ -97,8 +100,7 @@ public:
             suffer(now);
             return;
         }
-        m_waiting.clear();
-        m_events.clear();
+        noteStored();
         m_link.post([store = m_store, now, hasNew] {
             Q_EMIT store->flushed(now);
             if (hasNew && std::abs(now - store->m_lastGrown) >= 1000) {
@@ -128,14 +130,12 @@ public:
     /// Writes pending data one last time. Tidying is left to the next start.
     void finish()
     {
-        if (m_waiting.empty() && m_events.empty())
+        if (m_waiting.empty() && m_events.empty() && !m_afterStoring)
             return;
         if (!m_file && m_status.trouble == StoreTrouble::Full)
             open();
-        if (m_file && m_file->database().canWrite() && m_file->append(m_waiting, m_events)) {
-            m_waiting.clear();
-            m_events.clear();
-        }
+        if (m_file && m_file->database().canWrite() && m_file->append(m_waiting, m_events))
+            noteStored();
     }
 
     SeriesAnswer read(const SeriesQuery &query)
@@ -154,6 +154,19 @@ public:
     std::vector<SeriesInfo> catalogue() { return m_file ? m_file->catalogue() : std::vector<SeriesInfo>(); }
 
 private:
+    bool isOwnFile() const
+    {
+        return m_status.trouble != StoreTrouble::Locked && m_status.trouble != StoreTrouble::TooNew;
+    }
+
+    void noteStored()
+    {
+        m_waiting.clear();
+        m_events.clear();
+        if (const auto work = std::exchange(m_afterStoring, nullptr))
+            work();
+    }
+
     /// Runs one slice. The next one is queued behind everything requested in the meantime.
     void tidy()
     {
@@ -215,6 +228,7 @@ private:
     std::unique_ptr<SampleFile> m_file;
     std::vector<Sample> m_waiting;
     std::vector<HistoryEvent> m_events;
+    std::function<void()> m_afterStoring;
     StoreFile::Status m_status;
     qint64 m_ageLimit = std::numeric_limits<qint64>::max();
     qint64 m_retryAt = 0;
@@ -264,6 +278,12 @@ void SampleStore::flush(qint64 nowMs)
 {
     sendBatch();
     post([nowMs](Worker &worker) { worker.flush(nowMs); });
+}
+
+void SampleStore::afterStoring(std::function<void()> work)
+{
+    sendBatch();
+    post([work = std::move(work)](Worker &worker) { worker.afterStoring(work); });
 }
 
 void SampleStore::setRetention(const Retention &retention)

@@ -45,6 +45,9 @@ public:
     /// Writes the collected data and tidies the file. Call about once a second. `nowMs` is UTC in
     /// milliseconds since 1970.
     void flush(qint64 nowMs);
+    /// Runs `work` on the store's thread once all that was added is in the file; never if another copy writes that. It
+    /// replaces work that still waits.
+    void afterStoring(std::function<void()> work);
     /// Data beyond the new limits is deleted with the next flush.
     void setRetention(const Retention &retention);
     /// Data does not age beyond this time; see ageLimitOf().

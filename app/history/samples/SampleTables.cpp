@@ -24,6 +24,15 @@ qint64 newestOf(const std::vector<TailSample> &batch)
     return newest;
 }
 
+QVariantList rowOfEvent(const HistoryEvent &event)
+{
+    QJsonObject facts = event.facts;
+    if (event.notBefore > 0)
+        facts.insert(u"notBefore", event.notBefore);
+    return {event.at, static_cast<int>(event.kind), event.target.isNull() ? u""_s : event.target,
+            QString::fromUtf8(QJsonDocument(facts).toJson(QJsonDocument::Compact))};
+}
+
 } // namespace
 
 SampleTables::SampleTables(std::unique_ptr<Database> database, Hook hook)
@@ -191,9 +200,12 @@ bool SampleTables::writeChunk(Tier tier, qint64 series, qint64 period, const QBy
 
 bool SampleTables::writeEvent(const HistoryEvent &event)
 {
-    return run("INSERT INTO event(at, kind, target, facts) VALUES (?, ?, ?, ?)",
-               {event.at, static_cast<int>(event.kind), event.target.isNull() ? u""_s : event.target,
-                QString::fromUtf8(QJsonDocument(event.facts).toJson(QJsonDocument::Compact))});
+    return run("INSERT INTO event(at, kind, target, facts) VALUES (?, ?, ?, ?)", rowOfEvent(event));
+}
+
+bool SampleTables::removeEvent(const HistoryEvent &event)
+{
+    return run("DELETE FROM event WHERE at = ? AND kind = ? AND target = ? AND facts = ?", rowOfEvent(event));
 }
 
 bool SampleTables::append(std::span<const Sample> samples, std::span<const HistoryEvent> events)

@@ -66,6 +66,7 @@ public:
     std::optional<qint64> seriesOf(const SeriesKey &key);
     bool writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body);
     bool writeEvent(const HistoryEvent &event);
+    bool removeEvent(const HistoryEvent &event);
 
     /// By the last run() of that statement without a result.
     int rowsAffected(const char *statement) const;

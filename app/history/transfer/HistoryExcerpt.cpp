@@ -70,8 +70,9 @@ void readExcerptRows(const QJsonObject &json, HistoryExcerpt &into)
     });
     each(u"events", 20'000, [&](const QJsonValue &row) {
         if (isWithin(row[0]) && isUpTo(row[1], HistoryEvent::Kind::PluginChange))
-            into.samples.events.push_back(
-                {row[0].toInteger(), HistoryEvent::Kind(row[1].toInt()), text(row[2]), row[3].toObject()});
+            into.samples.events.push_back({row[0].toInteger(), HistoryEvent::Kind(row[1].toInt()), text(row[2]),
+                                           row[3].toObject(),
+                                           std::max<qint64>(0, std::min(row[4].toInteger(), row[0].toInteger()))});
     });
     each(u"changes", ChangeRows::Most, [&](const QJsonValue &row) {
         if (const QByteArray content = bytes(row[3]); isWithin(row[0]) && !content.isEmpty())
@@ -132,7 +133,9 @@ QByteArray HistoryExcerpt::toLine() const
     const auto figure = [&](const SampleExcerpt::Line &row) {
         return QJsonArray{row.key.target, row.key.metric, int(row.tier), text(row.packed)};
     };
-    const auto event = [](const HistoryEvent &row) { return QJsonArray{row.at, int(row.kind), row.target, row.facts}; };
+    const auto event = [](const HistoryEvent &row) {
+        return QJsonArray{row.at, int(row.kind), row.target, row.facts, row.notBefore};
+    };
     const auto change = [&](const ChangeRows::Row &row) {
         return QJsonArray{row.utc, row.state, row.verdict, text(row.content)};
     };

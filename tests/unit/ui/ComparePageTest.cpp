@@ -189,10 +189,9 @@ TEST_F(ComparePageTest, OverTimeListsEachChangeOnceNewestFirst)
     clusters.add(nodes(3));
     open();
     click("compareTime");
-    EXPECT_EQ(table().grid().rows.size(), 1U);
-    EXPECT_THAT(rows(), testing::HasSubstr("Version,10.5.0,10.11.2,app1 and app2,"));
-    click("compareAll");
-    EXPECT_EQ(table().model()->index(0, 0).data().toString(), u"app3 restarted"_s);
+    ASSERT_EQ(table().grid().rows.size(), 2U);
+    EXPECT_TRUE(table().grid().rows[0].isHeading);
+    EXPECT_THAT(rows(), testing::HasSubstr("Version,10.5.0,10.11.2,app1 and app2"));
 }
 
 TEST_F(ComparePageTest, OverTimeShowsBothValuesUnlessTheyAreHidden)
@@ -208,6 +207,9 @@ TEST_F(ComparePageTest, OverTimeShowsBothValuesUnlessTheyAreHidden)
     click("compareTime");
     EXPECT_THAT(rows(), testing::HasSubstr("TeamSettings.MaxUsersPerTeam,50,99,app1"));
     EXPECT_THAT(rows(), testing::HasSubstr("EmailSettings.SMTPUsername,hidden,"));
+    child<QLineEdit>("compareFilter").setText(u"smtp"_s);
+    ASSERT_EQ(table().grid().rows.size(), 2U);
+    EXPECT_TRUE(table().grid().rows[0].isHeading);
 }
 
 TEST_F(ComparePageTest, OneServerIsOnlyComparedOverTime)

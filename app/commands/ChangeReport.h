@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "diagnosis/ChangeHistory.h"
+
+namespace rollcall {
+
+// What `rollcall compare --history` prints.
+
+QJsonObject changesJson(const std::vector<ChangeEntry> &entries);
+/// `file`: the cluster's, for the commands that undo a change.
+QString changesText(const std::vector<ChangeEntry> &entries, const QString &file);
+
+} // namespace rollcall

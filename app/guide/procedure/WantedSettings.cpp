@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/procedure/WantedSettings.h"
+
+#include "diagnosis/SettingChanges.h"
+#include "health/ConfigDifference.h"
+#include "redaction/Redaction.h"
+
+#include <QRegularExpression>
+
+namespace rollcall::wantedsettings {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto WantedPrefix = "wanted:"_L1;
+constexpr qsizetype MostWanted = 20;
+
+bool mayBeWanted(const QString &key, const QString &value)
+{
+    static const QRegularExpression Number(uR"(\A-?\d{1,18}(\.\d{1,6})?\z)"_s);
+    const bool isNumber = value.contains(Number) && !Redaction::namesSecret(key.section(u'.', -1));
+    return isQuotableSetting(key, value, isNumber || value == u"true" || value == u"false");
+}
+
+} // namespace
+
+void put(ProcedureRequest &request, const QStringList &words)
+{
+    request.keys.clear();
+    request.values.removeIf([](QMap<QString, QString>::iterator each) { return each.key().startsWith(WantedPrefix); });
+    for (const QString &word : words) {
+        const QString key = word.section(u'=', 0, 0);
+        request.keys.append(key);
+        if (key != word)
+            request.values.insert(WantedPrefix + key, word.sliced(key.size() + 1));
+    }
+    request.keys.removeDuplicates();
+}
+
+QMap<QString, QString> of(const ProcedureRequest &request)
+{
+    QMap<QString, QString> wanted;
+    if (request.kind().subject != ProcedureKind::Subject::Keys || !request.undo.isEmpty())
+        return wanted;
+    for (const QString &key : request.keys) {
+        if (const auto value = request.values.find(WantedPrefix + key); value != request.values.end())
+            wanted.insert(key, *value);
+    }
+    return wanted;
+}
+
+Result<void> check(const ProcedureRequest &request)
+{
+    const QMap<QString, QString> wanted = of(request);
+    if (wanted.size() > MostWanted)
+        return Error{u"procedure.value"_s, u"at most %1 settings can be named with their values"_s.arg(MostWanted)};
+    for (const auto &[key, value] : wanted.asKeyValueRange()) {
+        if (!mayBeWanted(key, value))
+            return Error{u"procedure.value"_s, u"name %1 without its value, which may be secret or personal, and enter "
+                                               u"that when you edit the configuration"_s.arg(Wording::plain(key, 200))};
+    }
+    return {};
+}
+
+QJsonValue shown(const ProcedureRequest &request)
+{
+    const QMap<QString, QString> wanted = of(request);
+    if (wanted.isEmpty())
+        return namesValue(request.keys);
+    // A list of names would be shortened.
+    GuideText all;
+    QStringList parts, others = request.keys;
+    const auto add = [&](const QJsonValue &part) {
+        all.values.insert(QString::number(parts.size()), part);
+        parts.append(u"{%1}"_s.arg(parts.size()));
+    };
+    for (const auto &[key, value] : wanted.asKeyValueRange()) {
+        add(u"%1 = “%2”"_s.arg(key, value));
+        others.removeAll(key);
+    }
+    if (!others.isEmpty())
+        add(namesValue(others));
+    all.text = parts.join(u", ");
+    return all.toJson();
+}
+
+QStringList undoing(const ChangeEntry &entry)
+{
+    QMap<QString, std::optional<QString>> old;
+    for (const ChangeEntry::Row &row : entry.rows) {
+        if (row.kind != ChangeEntry::Row::Kind::Setting || !row.file.isEmpty())
+            continue;
+        // One value for all nodes would be wrong where each had its own.
+        const bool isForAll = row.before.isString() && !old.contains(row.key) && !isOwnByNature(row.key);
+        old[row.key] = isForAll ? std::optional(row.before.toString()) : std::nullopt;
+    }
+    QStringList words;
+    for (const auto &[key, value] : old.asKeyValueRange()) {
+        const bool isFilled = value && words.size() < MostWanted && mayBeWanted(key, *value);
+        words.append(isFilled ? QString(key + u'=' + *value) : key);
+    }
+    return words;
+}
+
+QString line(const QStringList &words)
+{
+    static const QRegularExpression NeedsQuotes(uR"([\s,;"])"_s);
+    QStringList quoted;
+    for (const QString &word : words) {
+        QString value = word.section(u'=', 1);
+        quoted.append(value.contains(NeedsQuotes)
+                          ? u"%1=\"%2\""_s.arg(word.section(u'=', 0, 0), value.replace(u'"', u"\"\""_s))
+                          : word);
+    }
+    return quoted.join(u", ");
+}
+
+QStringList wordsOf(const QString &line)
+{
+    static const QRegularExpression Word(uR"re(([^\s,;=]+)(?:\s*(=) ?(?:"((?:[^"]|"")*)"?|([^\s,;]*)))?)re"_s);
+    QStringList words;
+    for (const QRegularExpressionMatch &word : Word.globalMatch(line))
+        words.append(word.captured(1) + word.captured(2) + word.captured(3).replace(u"\"\""_s, u"\""_s) +
+                     word.captured(4));
+    return words;
+}
+
+} // namespace rollcall::wantedsettings

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "diagnosis/ChangeHistory.h"
+#include "guide/procedure/Procedure.h"
+
+/// The values that a change of the configuration is to end with. Each setting is named by a word: `KEY`, or
+/// `KEY=VALUE` if its new value is known.
+namespace rollcall::wantedsettings {
+
+/// Replaces the request's keys and their values.
+void put(ProcedureRequest &request, const QStringList &words);
+/// By key. Empty for every other procedure, and for a rollback.
+QMap<QString, QString> of(const ProcedureRequest &request);
+/// `procedure.value` for a value that may be secret or personal: plans, journals and alerts show them.
+Result<void> check(const ProcedureRequest &request);
+/// The keys, with their values in full, for a GuideText.
+QJsonValue shown(const ProcedureRequest &request);
+
+/// The words that undo the entry's changes of Mattermost's settings; empty if it has none.
+QStringList undoing(const ChangeEntry &entry);
+
+/// As one line that people can edit: with commas between the words, and quotes around values that need them.
+QString line(const QStringList &words);
+QStringList wordsOf(const QString &line);
+
+} // namespace rollcall::wantedsettings
