@@ -29,6 +29,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
   add_compile_options(-O0)
 endif()
 find_package(GTest REQUIRED)
+# GCC objects to every assertion below a bare `if`, for the `else` inside the macro. clang does not, and still checks.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-dangling-else>)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 # Qt adds the clone's folder for QFINDTESTDATA, which no test uses.
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)

@@ -66,7 +66,7 @@ private:
 } // namespace
 
 CommandPalette::CommandPalette(const Theme &theme, std::vector<Entry> entries, QWidget *parent)
-    : QDialog(parent), m_theme(theme), m_entries(std::move(entries))
+    : QDialog(parent), m_entries(std::move(entries))
 {
     setObjectName(QStringLiteral("palette"));
     setWindowTitle(tr("Find"));

@@ -43,7 +43,6 @@ private:
     void find(const QString &text);
     void run();
 
-    const Theme &m_theme;
     std::vector<Entry> m_entries;
     QLineEdit *m_field = nullptr;
     QListWidget *m_list = nullptr;
