@@ -146,7 +146,7 @@ rollcall_test(live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_te
 # The window with its notices and its icon in a real tray.
 rollcall_test(live/desktop GUI LIBRARIES rollcall_ui rollcall_test_state rollcall_test_desktop Qt6::Test)
 # The setup dialogs against the built-in cluster, and against nginx behind sshd and proxies.
-rollcall_test(live/setup GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net Qt6::Test)
+rollcall_test(live/setup GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_net Qt6::Test)
 target_sources(live_setup PRIVATE live/gossip/Namespace.cpp live/gossip/SerfCluster.cpp)
 # What the releases stored and printed, against today's program.
 rollcall_test(live/released GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Network)

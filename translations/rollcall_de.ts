@@ -341,6 +341,13 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>BundleComparison</name>
@@ -5464,20 +5471,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Knoten</translation>
     </message>
     <message>
-        <source>Seen at</source>
-        <translation>Bemerkt</translation>
-    </message>
-    <message>
-        <source>Changes made while Rollcall was not watching are missing, as are those older than %1 days.</source>
-        <translation>Es fehlen Änderungen aus Zeiten ohne Überwachung durch Rollcall und solche, die älter als %1 Tage sind.</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>Nur die letzten %1 Änderungen sind aufgeführt.</translation>
-    </message>
-    <message>
-        <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
-        <translation>Während Rollcall überwacht hat, wurden weder Versionen noch Plugins oder Einstellungen geändert. Der Verlauf reicht höchstens %1 Tage zurück.</translation>
     </message>
     <message>
         <source>hidden</source>
@@ -5490,6 +5485,41 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
         <translation>Werte, die geheim oder personenbezogen sein können, sind verborgen, ebenso Listen und lange Texte.</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2, while nothing was watching</source>
+        <translation>Zwischen %1 und %2, als nichts überwacht wurde</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2</source>
+        <translation>Zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Zurücknehmen…</translation>
+    </message>
+    <message>
+        <source>enabled</source>
+        <translation>aktiviert</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>deaktiviert</translation>
+    </message>
+    <message>
+        <source>No change of versions, plugins or settings was seen.</source>
+        <translation>Es wurde keine Änderung an Versionen, Plugins oder Einstellungen beobachtet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more setting(s)</source>
+        <translation>
+            <numerusform>und %n weitere Einstellung</numerusform>
+            <numerusform>und %n weitere Einstellungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 later, an incident began: %2</source>
+        <translation>%1 später begann ein Vorfall: %2</translation>
     </message>
 </context>
 <context>
@@ -21063,6 +21093,18 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
         <translation>Steht unter System Console &gt; Environment &gt; High Availability für jeden Server genau eine grüne Zeile?</translation>
+    </message>
+    <message>
+        <source>{change} (seen then; it may be up to {span} older)</source>
+        <translation>{change} (dann bemerkt; kann bis zu {span} älter sein)</translation>
+    </message>
+    <message>
+        <source>On {nodes}, {setting} is not “{value}” yet.</source>
+        <translation>Auf {nodes} ist {setting} noch nicht „{value}“.</translation>
+    </message>
+    <message>
+        <source>The new values are in force on {nodes}.</source>
+        <translation>Die neuen Werte gelten auf {nodes}.</translation>
     </message>
 </context>
 <context>

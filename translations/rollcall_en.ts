@@ -33,6 +33,16 @@
     </message>
 </context>
 <context>
+    <name>BoardShape</name>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>GuideSections</name>
     <message numerus="yes">
         <source>Path in %n stage(s)</source>
@@ -169,6 +179,16 @@
         <translation>
             <numerusform>%n restart in the last 30 minutes</numerusform>
             <numerusform>%n restarts in the last 30 minutes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TimeComparison</name>
+    <message numerus="yes">
+        <source>and %n more setting(s)</source>
+        <translation>
+            <numerusform>and %n more setting</numerusform>
+            <numerusform>and %n more settings</numerusform>
         </translation>
     </message>
 </context>

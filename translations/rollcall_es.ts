@@ -341,6 +341,13 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nodo</numerusform>
+            <numerusform>%n nodos</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>BundleComparison</name>
@@ -5464,20 +5471,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Nodos</translation>
     </message>
     <message>
-        <source>Seen at</source>
-        <translation>Detectado</translation>
-    </message>
-    <message>
-        <source>Changes made while Rollcall was not watching are missing, as are those older than %1 days.</source>
-        <translation>Faltan los cambios hechos mientras Rollcall no supervisaba y los de hace más de %1 días.</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>Solo se muestran los últimos %1 cambios.</translation>
-    </message>
-    <message>
-        <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
-        <translation>No cambió ninguna versión, plugin ni ajuste mientras Rollcall vigilaba. El historial abarca %1 días como máximo.</translation>
     </message>
     <message>
         <source>hidden</source>
@@ -5490,6 +5485,41 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
         <translation>Se ocultan los valores que pueden ser secretos o personales, así como las listas y los textos largos.</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2, while nothing was watching</source>
+        <translation>Entre %1 y %2, mientras no se vigilaba</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2</source>
+        <translation>Entre %1 y %2</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Deshacer…</translation>
+    </message>
+    <message>
+        <source>enabled</source>
+        <translation>activado</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>desactivado</translation>
+    </message>
+    <message>
+        <source>No change of versions, plugins or settings was seen.</source>
+        <translation>No se ha visto ningún cambio de versiones, plugins ni ajustes.</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more setting(s)</source>
+        <translation>
+            <numerusform>y %n ajuste más</numerusform>
+            <numerusform>y %n ajustes más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 later, an incident began: %2</source>
+        <translation>%1 después empezó un incidente: %2</translation>
     </message>
 </context>
 <context>
@@ -21063,6 +21093,18 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
         <translation>¿Hay exactamente una fila verde por cada servidor en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>{change} (seen then; it may be up to {span} older)</source>
+        <translation>{change} (visto entonces; pudo ocurrir hasta {span} antes)</translation>
+    </message>
+    <message>
+        <source>On {nodes}, {setting} is not “{value}” yet.</source>
+        <translation>En {nodes}, {setting} aún no es «{value}».</translation>
+    </message>
+    <message>
+        <source>The new values are in force on {nodes}.</source>
+        <translation>Los valores nuevos están en vigor en {nodes}.</translation>
     </message>
 </context>
 <context>

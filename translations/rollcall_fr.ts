@@ -341,6 +341,13 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>%1: %2</source>
         <translation>%1&#xa0;: %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nœud</numerusform>
+            <numerusform>%n nœuds</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>BundleComparison</name>
@@ -5464,20 +5471,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Nœuds</translation>
     </message>
     <message>
-        <source>Seen at</source>
-        <translation>Constaté</translation>
-    </message>
-    <message>
-        <source>Changes made while Rollcall was not watching are missing, as are those older than %1 days.</source>
-        <translation>Il manque les changements faits quand Rollcall ne surveillait pas, et ceux de plus de %1 jours.</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>Seuls les %1 derniers changements sont listés.</translation>
-    </message>
-    <message>
-        <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
-        <translation>Aucune version, aucun plugin ni aucun paramètre n’a changé pendant que Rollcall surveillait. L’historique remonte à %1 jours au plus.</translation>
     </message>
     <message>
         <source>hidden</source>
@@ -5490,6 +5485,41 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
         <translation>Les valeurs qui peuvent être secrètes ou personnelles sont masquées, tout comme les listes et les textes longs.</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2, while nothing was watching</source>
+        <translation>Entre %1 et %2, hors surveillance</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2</source>
+        <translation>Entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Défaire…</translation>
+    </message>
+    <message>
+        <source>enabled</source>
+        <translation>activé</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>désactivé</translation>
+    </message>
+    <message>
+        <source>No change of versions, plugins or settings was seen.</source>
+        <translation>Aucun changement de version, de plugin ou de paramètre n’a été observé.</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more setting(s)</source>
+        <translation>
+            <numerusform>et %n autre paramètre</numerusform>
+            <numerusform>et %n autres paramètres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 later, an incident began: %2</source>
+        <translation>%1 plus tard, un incident a commencé&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -21063,6 +21093,18 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
         <translation>Y a-t-il exactement une ligne verte par serveur dans System Console &gt; Environment &gt; High Availability&#xa0;?</translation>
+    </message>
+    <message>
+        <source>{change} (seen then; it may be up to {span} older)</source>
+        <translation>{change} (constaté à ce moment&#xa0;; peut dater de {span} plus tôt au plus)</translation>
+    </message>
+    <message>
+        <source>On {nodes}, {setting} is not “{value}” yet.</source>
+        <translation>Sur {nodes}, {setting} ne vaut pas encore «&#xa0;{value}&#xa0;».</translation>
+    </message>
+    <message>
+        <source>The new values are in force on {nodes}.</source>
+        <translation>Les nouvelles valeurs sont en vigueur sur {nodes}.</translation>
     </message>
 </context>
 <context>

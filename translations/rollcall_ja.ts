@@ -337,6 +337,12 @@ Or, after step 1 and mmctl auth login:</source>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n ノード</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>BundleComparison</name>
@@ -5443,20 +5449,8 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>ノード</translation>
     </message>
     <message>
-        <source>Seen at</source>
-        <translation>検出日時</translation>
-    </message>
-    <message>
-        <source>Changes made while Rollcall was not watching are missing, as are those older than %1 days.</source>
-        <translation>Rollcallが監視していない間の変更と、%1日より前の変更は含まれません。</translation>
-    </message>
-    <message>
         <source>Only the latest %1 changes are listed.</source>
         <translation>最新の%1件の変更のみ表示しています。</translation>
-    </message>
-    <message>
-        <source>No change of versions, plugins or settings was seen while Rollcall was watching. This goes back %1 days at most.</source>
-        <translation>Rollcall の監視中にバージョン、プラグイン、設定の変更はありませんでした。対象は最大で過去 %1 日間です。</translation>
     </message>
     <message>
         <source>hidden</source>
@@ -5469,6 +5463,40 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Values that may be secret or personal are hidden, as are lists and long texts.</source>
         <translation>シークレットや個人情報の可能性がある値、リスト、長いテキストは表示されません。</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2, while nothing was watching</source>
+        <translation>%1 から %2 の間（監視していない期間）</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2</source>
+        <translation>%1 から %2 の間</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>元に戻す…</translation>
+    </message>
+    <message>
+        <source>enabled</source>
+        <translation>有効</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>無効</translation>
+    </message>
+    <message>
+        <source>No change of versions, plugins or settings was seen.</source>
+        <translation>バージョン、プラグイン、設定の変更は確認されていません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more setting(s)</source>
+        <translation>
+            <numerusform>ほか %n 件の設定</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 later, an incident began: %2</source>
+        <translation>%1後にインシデントが発生: %2</translation>
     </message>
 </context>
 <context>
@@ -20828,6 +20856,18 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Does System Console &gt; Environment &gt; High Availability have one green row for each server, and no more?</source>
         <translation>「システムコンソール &gt; 環境 &gt; 高可用性」に、各サーバーの緑の行がちょうど1行ずつありますか？</translation>
+    </message>
+    <message>
+        <source>{change} (seen then; it may be up to {span} older)</source>
+        <translation>{change}（この時点で検出。実際には最大{span}前の可能性があります）</translation>
+    </message>
+    <message>
+        <source>On {nodes}, {setting} is not “{value}” yet.</source>
+        <translation>{nodes}の{setting}はまだ「{value}」になっていません。</translation>
+    </message>
+    <message>
+        <source>The new values are in force on {nodes}.</source>
+        <translation>{nodes}で新しい値が有効になっています。</translation>
     </message>
 </context>
 <context>

@@ -129,9 +129,7 @@ constexpr std::array Commands{
             "Several config.json, gitlab.rb or deployment.toml, or a folder of them, are the nodes of one source.\n\n"
             "Exit status: 0 no difference found, 1 different, 3 a file or a whole node could not be compared.\n"_L1,
         .examples = {{{"Find the node that differs"_L1, "compare production.json"_L1},
-                      {"See what has changed since a bundle was made"_L1, "compare bundle.zip production.json"_L1},
-                      {"List the changes that were seen, with their values"_L1,
-                       "compare production.json --history"_L1}}}},
+                      {"See what has changed since a bundle was made"_L1, "compare bundle.zip production.json"_L1}}}},
     CommandRow{
         .name = "guide"_L1,
         .options = GuideCommand::options,

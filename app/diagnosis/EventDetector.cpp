@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/EventDetector.h"
+#include "cluster/LastingAddress.h"
 #include "diagnosis/SettingChanges.h"
 
 namespace rollcall {
@@ -31,11 +32,35 @@ EventDetector::EventDetector(const LastReadings &readings)
         m_last[name].read = read;
 }
 
+QMap<QString, QString> EventDetector::followRenames(const ClusterFile &file)
+{
+    std::map<QString, QString> addresses; // by name
+    for (int i = 0; i < file.targetCount(); ++i) {
+        const TargetSettings target = file.settings(TargetId{i});
+        addresses.emplace(target.seriesName(), lastingAddressOf(target));
+    }
+    QHash<QString, QString> gone; // names by address
+    for (const auto &[name, last] : m_last) {
+        if (!addresses.contains(name) && !last.read.address.value.isEmpty())
+            gone.insert(last.read.address.value, name);
+    }
+    QMap<QString, QString> renames;
+    for (const auto &[name, address] : addresses) {
+        if (m_last.contains(name) || !gone.contains(address))
+            continue;
+        auto moved = m_last.extract(gone.take(address));
+        renames.insert(std::exchange(moved.key(), name), name);
+        moved.mapped().pod.clear();
+        m_last.insert(std::move(moved));
+    }
+    return renames;
+}
+
 LastReadings EventDetector::readings(qint64 since) const
 {
     LastReadings readings;
     for (const auto &[name, last] : m_last) {
-        if (std::max({last.read.version.at, last.read.plugins.at, last.read.settings.at, last.read.file.at}) > since)
+        if (last.read.address.at > since)
             readings.emplace(name, last.read);
     }
     return readings;
@@ -45,6 +70,7 @@ void EventDetector::takeTarget(const TargetState &target, qint64 at)
 {
     const QString name = target.settings.seriesName();
     Last &last = m_last[name];
+    last.read.address = {lastingAddressOf(target.settings), at};
     if (const QString former = std::exchange(last.pod, target.settings.name); !former.isEmpty() && former != last.pod)
         m_events.push_back({at, HistoryEvent::Kind::PodReplaced, name, fromTo(former, last.pod)});
     for (const Restart &restart : target.facts.restarts) {

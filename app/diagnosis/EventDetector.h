@@ -21,7 +21,10 @@ public:
     explicit EventDetector(const LastReadings &readings);
 
     std::vector<HistoryEvent> take(const ClusterState &state);
-    /// Leaves out the nodes that were not read since then: UTC, milliseconds since 1970.
+    /// Finds the targets that have a new name in this file, and goes on with them under it. Returns the new names by
+    /// the old ones. Call it before the file's first state.
+    QMap<QString, QString> followRenames(const ClusterFile &file);
+    /// Leaves out the nodes that were not watched since then: UTC, milliseconds since 1970.
     LastReadings readings(qint64 since) const;
 
 private:

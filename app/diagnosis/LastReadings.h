@@ -22,6 +22,7 @@ struct LastReading
         qint64 gapBegan() const { return isOfEarlierWatch ? at : 0; }
     };
 
+    Of<QString> address; ///< see lastingAddressOf()
     Of<QString> version;
     Of<QMap<QString, QString>> plugins; ///< their versions
     Of<ConfigFact> settings;

@@ -50,6 +50,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
     m_leftBehind = historyfolders::leftBehind(folder, file);
     m_samples->setAgeLimit(0); // until forgetOld() has checked the clock
     m_recorder->setAgeLimit(0);
+    followRenames(file);
     m_samples->add(HistoryEvent{m_clock.utc().toMSecsSinceEpoch(), HistoryEvent::Kind::WatchStarted, {}, {}});
     m_loading = m_incidents.load([this](IncidentStore::Content &&content) {
         m_saved = content.open;
@@ -120,7 +121,8 @@ void ClusterHistory::addFigures(const Observation &observation, const QDateTime 
 void ClusterHistory::published(const ClusterStatePtr &state)
 {
     m_recorder->published(state);
-    m_watched = state->file;
+    if (std::exchange(m_watched, state->file) != state->file)
+        followRenames(*m_watched);
     m_samples->add(activityFigures(*state, m_utc));
     noticeClock(state->utc);
     const auto awaitsMetrics = [](const TargetStatePtr &target) {
@@ -176,6 +178,13 @@ void ClusterHistory::forgetOld(qint64 now)
         m_samples->setAgeLimit(limit + ForgetEvery.count());
         m_recorder->setAgeLimit(limit + ForgetEvery.count());
     });
+}
+
+void ClusterHistory::followRenames(const ClusterFile &file)
+{
+    const QMap<QString, QString> renames = m_events.followRenames(file);
+    for (const auto &[former, name] : renames.asKeyValueRange())
+        m_samples->rename(former, name);
 }
 
 void ClusterHistory::takeEvents(const ClusterState &state)

@@ -98,6 +98,7 @@ Q_SIGNALS:
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
     bool isFollowing() const;
+    void followRenames(const ClusterFile &file);
     void takeEvents(const ClusterState &state);
     void saveReadings();
     void saveProgress();

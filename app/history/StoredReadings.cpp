@@ -89,7 +89,8 @@ QByteArray encoded(const LastReadings &readings)
             plugins.insert(plugin, version);
         const QCborMap file = QCborMap::fromJsonObject(withoutMarks(node.file.value).toJson());
         nodes.insert(name,
-                     QCborMap{{u"version"_s, QCborArray{node.version.at, node.version.value}},
+                     QCborMap{{u"address"_s, QCborArray{node.address.at, node.address.value}},
+                              {u"version"_s, QCborArray{node.version.at, node.version.value}},
                               {u"plugins"_s, QCborArray{node.plugins.at, plugins}},
                               {u"settings"_s, QCborArray{node.settings.at, settings.written(node.settings.value)}},
                               {u"file"_s, QCborArray{node.file.at, file}}});
@@ -103,7 +104,7 @@ LastReadings decoded(const QByteArray &bytes)
     LastReadings readings;
     if (integerOf(all["format"_L1], 0) != ReadingsFormat)
         return readings;
-    const auto version = [](const QCborValue &stored) { return stored.toString(); };
+    const auto text = [](const QCborValue &stored) { return stored.toString(); };
     const auto file = [](const QCborValue &stored) { return FileSettings::fromJson(stored.toMap().toJsonObject()); };
     const auto plugins = [](const QCborValue &stored) {
         QMap<QString, QString> versions;
@@ -115,7 +116,8 @@ LastReadings decoded(const QByteArray &bytes)
     const QCborMap nodes = all["nodes"_L1].toMap();
     for (const auto &[name, stored] : nodes) {
         const QCborValue node = stored;
-        readings[name.toString()] = {.version = storedReading(node["version"_L1], version),
+        readings[name.toString()] = {.address = storedReading(node["address"_L1], text),
+                                     .version = storedReading(node["version"_L1], text),
                                      .plugins = storedReading(node["plugins"_L1], plugins),
                                      .settings = storedReading(node["settings"_L1], storedSettings),
                                      .file = storedReading(node["file"_L1], file)};

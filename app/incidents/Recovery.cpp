@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/Recovery.h"
+#include "cluster/LastingAddress.h"
 #include "cluster/RuleSettings.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityLedger.h"
@@ -23,13 +24,6 @@ bool isAnsweredByStranger(const TargetFault &fault, const TargetFacts &facts)
     return (familyOf(fault.code) == Family::Nodes || entryOf(fault.code).scope == Scope::Proxy) &&
            facts.reachability.isLive() &&
            (last == Outcome::Kind::Unexpected || last == Outcome::Kind::Malformed || last == Outcome::Kind::Absent);
-}
-
-QString lastingAddressOf(const TargetSettings &target)
-{
-    if (target.isPod()) // another pod may get its address
-        return {};
-    return target.url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery) + target.connectTo;
 }
 
 } // namespace

@@ -19,19 +19,30 @@ std::vector<TargetId> TargetSet::setFile(const ClusterFile &file)
     m_unasked = file.targetCount();
     std::vector<WatchedTarget> oldTargets =
         std::exchange(m_targets, std::vector<WatchedTarget>(static_cast<std::size_t>(m_unasked)));
-    // State is kept only if name and address match: another machine under an old name starts from scratch.
+    // State follows the address: a renamed node keeps it, and another machine under an old name starts from scratch.
     std::vector<TargetId> origins(m_targets.size());
+    QSet<QString> names; // of the targets that stay or are taken
+    for (int i = 0; i < m_unasked; ++i)
+        names.insert(file.targetName(TargetId{i}));
     for (std::size_t i = 0; i < m_targets.size(); ++i) {
         const TargetSettings &settings = m_targets[i].settings = file.settings(TargetId{static_cast<int>(i)});
         m_targets[i].product = productNamed(settings.product);
         if (!m_targets[i].product)
             markAsked(m_targets[i]);
-        const auto same = std::ranges::find_if(oldTargets, [&](const WatchedTarget &target) {
-            return target.settings.isProxy == settings.isProxy && target.settings.name == settings.name &&
-                   target.settings.url == settings.url && target.settings.product == settings.product;
+        const auto isAtAddress = [&settings](const TargetSettings &old) {
+            return old.isProxy == settings.isProxy && old.url == settings.url && old.product == settings.product;
+        };
+        auto same = std::ranges::find_if(oldTargets, [&](const WatchedTarget &old) {
+            return old.settings.name == settings.name && isAtAddress(old.settings);
         });
+        if (same == oldTargets.end() && !settings.isPod())
+            same = std::ranges::find_if(oldTargets, [&](const WatchedTarget &old) {
+                return isAtAddress(old.settings) && old.settings.connectTo == settings.connectTo &&
+                       !names.contains(old.settings.name);
+            });
         if (same == oldTargets.end())
             continue;
+        names.insert(same->settings.name);
         origins[i] = TargetId{static_cast<int>(same - oldTargets.begin())};
         m_targets[i].answers = std::move(same->answers);
         m_targets[i].formerSpecs = same->formerSpecs.empty() ? std::move(same->specs) : std::move(same->formerSpecs);

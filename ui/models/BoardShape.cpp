@@ -100,7 +100,8 @@ BoardShape BoardShape::of(const BoardModel &model)
     if (model.isFiltered() || model.rowCount() != model.tileCount() + 1)
         return {};
     const ClusterState &state = model.state(0);
-    if (state.file->nodes.empty() || state.file->nodes.size() > MostNodes)
+    const bool isSplit = std::ranges::contains(stableOf(state).findings, Code::ClusterSplit, &Finding::code);
+    if (state.file->nodes.empty() || state.file->nodes.size() > (isSplit ? MostNodesOfSplit : MostNodes))
         return {};
     const auto proxy =
         std::ranges::find_if(state.targets, [](const TargetStatePtr &each) { return each->settings.isProxy; });
@@ -125,7 +126,7 @@ BoardShape BoardShape::of(const BoardModel &model)
     }
     for (BeliefBlock &block : beliefBlocks(state))
         addIslands(shape, model, std::move(block));
-    return shape;
+    return shape.nodes.size() > MostNodes && shape.islands.size() < 2 ? BoardShape() : shape;
 }
 
 } // namespace rollcall

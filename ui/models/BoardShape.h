@@ -10,7 +10,8 @@ namespace rollcall {
 
 class BoardModel;
 
-/// A small cluster as a diagram: what stands in front of the nodes, the nodes, and the database servers.
+/// A small cluster, or one that is split, as a diagram: what stands in front of the nodes, the nodes, and the database
+/// servers.
 struct BoardShape
 {
     enum class Path { Unobserved, Works, Broken };
@@ -33,7 +34,7 @@ struct BoardShape
         bool operator==(const Island &) const = default;
     };
 
-    static constexpr std::size_t MostNodes = 6;
+    static constexpr std::size_t MostNodes = 6, MostNodesOfSplit = 200;
 
     std::vector<Part> front;
     std::vector<Part> nodes;  ///< in file order, whatever their states
@@ -42,7 +43,7 @@ struct BoardShape
     bool hasProxy = false;
     bool hasLists = false; ///< the nodes have told whom they see, now or earlier
 
-    /// Empty unless the model shows one whole cluster with one to six nodes.
+    /// Empty unless the model shows one whole cluster: a small one, or one that is split.
     static BoardShape of(const BoardModel &model);
     static Path pathBetween(const TargetState &proxy, const TargetState &node);
     /// The end of the frame that begins at `nodes[first]`, in a line that ends at `end`. It reaches over nodes whose

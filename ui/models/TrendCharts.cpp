@@ -164,11 +164,6 @@ qint64 timeStep(qint64 span, int most)
     return Steps.back();
 }
 
-QString fact(const HistoryEvent &event, QLatin1StringView key)
-{
-    return Wording::plain(event.facts.value(key).toVariant().toString(), 60);
-}
-
 } // namespace
 
 std::vector<TrendChart> chartsFor(const std::vector<SeriesInfo> &catalogue)

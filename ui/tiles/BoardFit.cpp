@@ -137,7 +137,7 @@ BoardFit BoardFit::make(const Theme &theme, const BoardModel &model, Density den
         BoardFit fit{TilePainter(theme, density), TilePainter(theme, Density::Chip), {}};
         fit.layout = fit.diagram.emplace(theme, model, fit.large, fit.small, room.width(), parts).layout();
         const int spared = fit.diagram->placeOfParts().isEmpty() ? 0 : parts.inRow.height() + theme.unit();
-        if (fit.layout.height() <= room.height() + spared && fit.diagram->isReadable())
+        if ((fit.layout.height() <= room.height() + spared || fit.diagram->isGrouped()) && fit.diagram->isReadable())
             return fit;
     }
     const std::vector<BoardModel::Section> sections = model.sections();

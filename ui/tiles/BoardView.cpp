@@ -273,8 +273,11 @@ void BoardView::paintEvent(QPaintEvent *event)
     const int current = (m_isKeyed && hasFocus()) || !m_model.only().isValid() ? currentIndex().row() : -1;
     paintCaptions(painter);
     const int rows = m_model.rowCount();
-    if (m_fit->diagram && rows > 0 && !m_model.state(0).isPaused && !m_model.state(0).isOffline)
+    if (m_fit->diagram && rows > 0 && !m_model.state(0).isPaused && !m_model.state(0).isOffline) {
+        painter.translate(0, -offset);
         m_fit->diagram->paint(painter);
+        painter.translate(0, offset);
+    }
     for (int row = first; row <= last && row < rows; ++row) {
         const QRect rect = m_fit->layout.rect(row).translated(0, -offset);
         if (rect.isEmpty() || !event->region().intersects(rect))

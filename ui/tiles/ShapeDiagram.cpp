@@ -8,6 +8,7 @@
 #include <QPainter>
 #include <array>
 #include <numeric>
+#include <ranges>
 
 namespace rollcall {
 
@@ -34,10 +35,14 @@ ShapeDiagram::ShapeDiagram(const Theme &theme, const BoardModel &model, const Ti
     if (!m_isReadable || m_isSideways)
         return;
     m_front = placeChips(model, m_shape.front, chips);
-    m_bottom += m_front.empty() ? 0 : theme.unit(2);
-    placeNodes(model, tiles);
+    if (isGrouped()) {
+        placeGroups(model, chips);
+    } else {
+        m_bottom += m_front.empty() ? 0 : theme.unit(2);
+        placeNodes(model, tiles);
+    }
     m_bottom += theme.unit(0.5);
-    m_stores = placeChips(model, m_shape.stores, chips, parts.inRow);
+    m_stores = placeChips(model, m_shape.stores, chips, isGrouped() ? QSize(0, 0) : parts.inRow); // these may scroll
 }
 
 bool ShapeDiagram::placeSideways(const BoardModel &model, const TilePainter &tiles, const TilePainter &chips,
@@ -144,12 +149,41 @@ void ShapeDiagram::placeNodes(const BoardModel &model, const TilePainter &tiles)
     }
 }
 
+/// The smallest island comes first, and the nodes whose lists are unknown come last.
+void ShapeDiagram::placeGroups(const BoardModel &model, const TilePainter &chips)
+{
+    std::vector<BoardShape::Part> parts = m_shape.nodes;
+    std::ranges::stable_sort(parts, {}, [this](const BoardShape::Part &part) {
+        return std::tuple(part.island < 0, part.island < 0 ? 0 : m_shape.islands[std::size_t(part.island)].names.size(),
+                          part.island);
+    });
+    int narrowest = TileLayout::narrowest(Density::Chip, chips.metrics());
+    for (const BoardShape::Part &part : parts)
+        narrowest = std::max(narrowest, chips.widthFor(model.tile(part.row)->name));
+    const int gap = m_theme->unit(0.75);
+    const int left = m_theme->padding() + gap;
+    const int room = m_width - 2 * left + gap;
+    const int columns = std::max(1, room / (narrowest + gap));
+    const QSize size(room / columns - gap, TileLayout::height(Density::Chip, chips.metrics()));
+    const auto areTogether = [](const BoardShape::Part &one, const BoardShape::Part &other) {
+        return one.island == other.island;
+    };
+    for (const auto &group : parts | std::views::chunk_by(areTogether)) {
+        m_bottom += m_theme->unit(1) + (group.front().island < 0 ? 0 : frameTop());
+        for (const auto &line : group | std::views::chunk(columns)) {
+            for (int x = left; const BoardShape::Part &part : line)
+                m_nodes.push_back({part, QRect(QPoint(std::exchange(x, x + size.width() + gap), m_bottom), size)});
+            m_bottom += size.height() + gap;
+        }
+    }
+}
+
 BoardLayout ShapeDiagram::layout() const
 {
     std::vector<BoardLayout::Placed> tiles;
     for (const Tier *tier : {&m_front, &m_nodes, &m_stores}) {
         for (const Box &box : *tier)
-            tiles.push_back({box.part.row, box.rect, tier != &m_nodes});
+            tiles.push_back({box.part.row, box.rect, tier != &m_nodes || isGrouped()});
     }
     return {std::move(tiles), m_bottom + m_theme->unit(1)};
 }
@@ -194,13 +228,42 @@ void ShapeDiagram::paintLinks(QPainter &painter) const
     }
 }
 
-/// Tiles keep their places, so a frame that holds other nodes than its island names them.
-void ShapeDiagram::paintIslands(QPainter &painter) const
+void ShapeDiagram::paintFrame(QPainter &painter, const QRect &tiles, const BoardShape::Island &island,
+                              const QString &label) const
 {
     const Colours &colours = m_theme->colours();
     const int rim = m_theme->unit(0.75);
+    const QRect frame = tiles.adjusted(-rim, -frameTop(), rim, rim);
+    const bool isSick = island.state >= State::Warning;
     painter.setFont(m_theme->font(Theme::Text::Caption));
     painter.setBrush(Qt::NoBrush);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(isSick ? colours.shape(toneOf(island.state)) : colours.control, 1, Qt::DashLine));
+    painter.drawRoundedRect(QRectF(frame).adjusted(0.5, 0.5, -0.5, -0.5), Theme::CardRadius, Theme::CardRadius);
+    const QRect line(tiles.left() + 2, frame.top(), tiles.width() - 2, frameTop());
+    painter.setPen(isSick ? colours.ink(toneOf(island.state)) : colours.secondary);
+    painter.drawText(line, Qt::AlignVCenter, painter.fontMetrics().elidedText(label, Qt::ElideRight, line.width()));
+}
+
+void ShapeDiagram::paintGroups(QPainter &painter) const
+{
+    std::map<int, QRect> frames;
+    for (const Box &box : m_nodes) {
+        if (box.part.island >= 0)
+            frames[box.part.island] |= box.rect;
+    }
+    for (auto &[index, tiles] : frames) {
+        const BoardShape::Island &island = m_shape.islands[std::size_t(index)];
+        tiles.setRight(m_width - tiles.left() - 1);
+        paintFrame(painter, tiles, island,
+                   BoardShape::tr("%1: %2").arg(BoardShape::tr("%n node(s)", nullptr, int(island.names.size())),
+                                                island.label));
+    }
+}
+
+/// Tiles keep their places, so a frame that holds other nodes than its island names them.
+void ShapeDiagram::paintIslands(QPainter &painter) const
+{
     std::vector<QPointF> breaks;
     for (auto first = m_nodes.begin(), end = first; first != m_nodes.end(); first = end) {
         const auto isBeside = [first](const Box &box) { return box.rect.top() == first->rect.top(); };
@@ -210,18 +273,11 @@ void ShapeDiagram::paintIslands(QPainter &painter) const
         if (first->part.island < 0)
             continue;
         const BoardShape::Island &island = m_shape.islands[std::size_t(first->part.island)];
-        const QRect frame = (first->rect | std::prev(end)->rect).adjusted(-rim, -frameTop(), rim, rim);
-        const bool isSick = island.state >= State::Warning;
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(isSick ? colours.shape(toneOf(island.state)) : colours.control, 1, Qt::DashLine));
-        painter.drawRoundedRect(QRectF(frame).adjusted(0.5, 0.5, -0.5, -0.5), Theme::CardRadius, Theme::CardRadius);
         const bool isExact = end - first == island.names.size() &&
                              std::none_of(first, end, [](const Box &box) { return box.part.island < 0; });
         const QString label =
             isExact ? island.label : BoardShape::tr("%1: %2").arg(island.label, island.names.join(u", "));
-        const QRect line(first->rect.left() + 2, frame.top(), frame.width() - 2 * rim - 2, frameTop());
-        painter.setPen(isSick ? colours.ink(toneOf(island.state)) : colours.secondary);
-        painter.drawText(line, Qt::AlignVCenter, painter.fontMetrics().elidedText(label, Qt::ElideRight, line.width()));
+        paintFrame(painter, first->rect | std::prev(end)->rect, island, label);
         if (end == m_nodes.end() || !isBeside(*end) || end->part.island < 0)
             continue;
         if (const BoardShape::Island &next = m_shape.islands[std::size_t(end->part.island)];
@@ -235,8 +291,12 @@ void ShapeDiagram::paintIslands(QPainter &painter) const
 void ShapeDiagram::paint(QPainter &painter) const
 {
     painter.save();
-    paintLinks(painter);
-    paintIslands(painter);
+    if (isGrouped()) {
+        paintGroups(painter);
+    } else {
+        paintLinks(painter);
+        paintIslands(painter);
+    }
     painter.restore();
 }
 

@@ -19,7 +19,7 @@ struct PartsSize
 };
 
 /// Places the tiers of a BoardShape below each other, or side by side for one node. Paints the links from the proxy,
-/// and a frame around the nodes that see each other.
+/// and a frame around the nodes that see each other. Of many nodes, it shows only the frames, with chips in them.
 class ShapeDiagram
 {
 public:
@@ -28,6 +28,7 @@ public:
 
     /// Whether the model has a shape, and the width is enough for every name and cause.
     bool isReadable() const { return m_isReadable; }
+    bool isGrouped() const { return m_shape.nodes.size() > BoardShape::MostNodes; }
     bool showsIslands() const { return !m_shape.islands.empty(); }
     BoardLayout layout() const;
     /// Left free for the parts; empty if they do not fit beside the database servers.
@@ -49,10 +50,14 @@ private:
     Tier placeChips(const BoardModel &model, const std::vector<BoardShape::Part> &parts, const TilePainter &chips,
                     QSize beside = {0, 0});
     void placeNodes(const BoardModel &model, const TilePainter &tiles);
+    void placeGroups(const BoardModel &model, const TilePainter &chips);
     int frameTop() const;
     void paintLinks(QPainter &painter) const;
     void paintLink(QPainter &painter, const QPolygon &line, BoardShape::Path path) const;
     void paintBreak(QPainter &painter, const QPointF &centre) const;
+    void paintFrame(QPainter &painter, const QRect &tiles, const BoardShape::Island &island,
+                    const QString &label) const;
+    void paintGroups(QPainter &painter) const;
     void paintIslands(QPainter &painter) const;
 
     const Theme *m_theme;

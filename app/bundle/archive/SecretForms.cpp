@@ -75,7 +75,8 @@ QByteArray base64Core(const QByteArray &bytes, qsizetype before)
 /// The same text in other bytes.
 std::vector<QByteArray> writingsOf(const QByteArray &start)
 {
-    std::vector<QByteArray> writings{start};
+    std::vector<QByteArray> writings;
+    writings.push_back(start);
     if (start.contains(' '))
         writings.push_back(QByteArray(start).replace(' ', '+')); // submitted forms
     const bool isAscii = std::ranges::all_of(start, [](char c) { return static_cast<uchar>(c) < 0x80; });

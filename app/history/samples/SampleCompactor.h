@@ -28,6 +28,8 @@ public:
     Tidied tidy(qint64 now, std::chrono::microseconds slice);
     void setRetention(const Retention &retention);
     void setAgeLimit(qint64 limit);
+    /// The next slice begins the target's work again, as after a kill.
+    void dropJob() { m_job.reset(); }
     /// After a failed write: frees what can be freed for the next attempt. Keeps error().
     void makeRoom();
 

@@ -25,6 +25,11 @@ public:
     QString damage() const;
 
     bool append(std::span<const Sample> samples, std::span<const HistoryEvent> events);
+    void rename(const QString &former, const QString &name)
+    {
+        m_compactor.dropJob();
+        m_tables.rename(former, name);
+    }
 
     /// The largest steps take about as long again.
     static constexpr std::chrono::microseconds SliceTime{1000};

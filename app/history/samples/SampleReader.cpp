@@ -129,11 +129,12 @@ SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, 
     const qint64 to = query.to;
     std::vector<RawSample> raw;
     qint64 coveredUntil = from; // the end of the last span that was taken
-    const auto id = m_tables.ids().find(key);
+    const QString target = m_tables.presentName(key.target);
+    const auto id = m_tables.ids().find({target, key.metric});
     if (id != m_tables.ids().end()) {
         const qint64 series = id->second;
         const Tier wanted = tierFor(from, to, query.columns);
-        const qint64 rolled = m_tables.targets()[key.target].rolledUntil;
+        const qint64 rolled = m_tables.targets()[target].rolledUntil;
         // The start of each tier's range. Data that is not rolled up yet is read raw.
         const auto rawBegin = firstPeriod(Tier::Raw, series);
         const auto minuteBegin = firstPeriod(Tier::Minute, series);
@@ -184,7 +185,7 @@ SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, 
     const std::size_t begin = line.points.size();
     const auto points = pointsOf(raw);
     line.points.insert(line.points.end(), points.begin(), points.end());
-    const auto own = restarts.find(key.target);
+    const auto own = restarts.find(target);
     markBreaks(line.points, begin, begin == 0 ? 0 : coveredUntil - line.points[begin - 1].at,
                own == restarts.end() ? std::span<const qint64>() : std::span(own->second),
                key.metric.endsWith(u"_total"_s));

@@ -69,6 +69,13 @@ public:
             m_events.erase(m_events.begin(), m_events.end() - static_cast<std::ptrdiff_t>(m_options.mostWaiting));
     }
 
+    void rename(const QString &former, const QString &name)
+    {
+        finish();
+        if (m_file && m_file->database().canWrite())
+            m_file->rename(former, name);
+    }
+
     void afterStoring(const std::function<void()> &work) { m_afterStoring = isOwnFile() ? work : nullptr; }
 
     void flush(qint64 now)
@@ -278,6 +285,12 @@ void SampleStore::flush(qint64 nowMs)
 {
     sendBatch();
     post([nowMs](Worker &worker) { worker.flush(nowMs); });
+}
+
+void SampleStore::rename(const QString &former, const QString &name)
+{
+    sendBatch();
+    post([former, name](Worker &worker) { worker.rename(former, name); });
 }
 
 void SampleStore::afterStoring(std::function<void()> work)

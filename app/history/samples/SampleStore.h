@@ -45,6 +45,8 @@ public:
     /// Writes the collected data and tidies the file. Call about once a second. `nowMs` is UTC in
     /// milliseconds since 1970.
     void flush(qint64 nowMs);
+    /// See SampleTables::rename(). Does nothing unless this copy can write the file.
+    void rename(const QString &former, const QString &name);
     /// Runs `work` on the store's thread once all that was added is in the file; never if another copy writes that. It
     /// replaces work that still waits.
     void afterStoring(std::function<void()> work);

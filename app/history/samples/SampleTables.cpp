@@ -131,6 +131,13 @@ bool SampleTables::load()
         m_series[id].key = key;
         m_targets[key.target].series.push_back(id);
     }
+    // The first rename makes the table, so that earlier releases can still write the file.
+    if (number("SELECT count(*) FROM sqlite_master WHERE name = 'renamed'", {}) > 0) {
+        if (!run("SELECT former, name FROM renamed", {}, &rows))
+            return false;
+        while (next(*rows))
+            m_presentNames.insert(rows->value(0).toString(), rows->value(1).toString());
+    }
     if (!run("SELECT target, until FROM rolled", {}, &rows))
         return false;
     while (next(*rows))
@@ -149,6 +156,30 @@ bool SampleTables::load()
         m_targets[rows->value(1).toString()].rows.push_back({rows->value(0).toLongLong(), newestOf(samples.value())});
     }
     return true;
+}
+
+bool SampleTables::hasSeries(const QString &target) const
+{
+    const auto found = m_targets.find(target);
+    return found != m_targets.end() && !found->second.series.empty();
+}
+
+bool SampleTables::rename(const QString &former, const QString &name)
+{
+    if (hasSeries(name) || !begin())
+        return false;
+    bool isGood = run("CREATE TABLE IF NOT EXISTS renamed(former TEXT PRIMARY KEY, name TEXT NOT NULL) WITHOUT ROWID");
+    for (const char *statement :
+         {"UPDATE series SET target = ? WHERE target = ?", "UPDATE tail SET target = ? WHERE target = ?",
+          "UPDATE OR REPLACE rolled SET target = ? WHERE target = ?", "UPDATE event SET target = ? WHERE target = ?",
+          "UPDATE renamed SET name = ? WHERE name = ?", "INSERT OR REPLACE INTO renamed(name, former) VALUES (?, ?)"})
+        isGood = isGood && run(statement, {name, former});
+    return finish(isGood) && load();
+}
+
+QString SampleTables::presentName(const QString &target) const
+{
+    return hasSeries(target) ? target : m_presentNames.value(target, target);
 }
 
 void SampleTables::remember(qint64 series, const RawSample &sample)

@@ -56,6 +56,10 @@ public:
     bool next(QSqlQuery &rows);
     bool append(std::span<const Sample> samples, std::span<const HistoryEvent> events);
     bool load();
+    /// Gives a target's figures and events another name, unless that has figures of its own.
+    bool rename(const QString &former, const QString &name);
+    /// Under which the figures of that target are now. Closed incidents ask for them by the names of their time.
+    QString presentName(const QString &target) const;
     bool run(const char *statement, const QVariantList &values = {}, std::unique_ptr<QSqlQuery> *result = nullptr);
     /// The one number that a statement selects; absent if it is null or fails. Prepares the statement only once.
     std::optional<qint64> number(const char *statement, const QVariantList &values);
@@ -79,6 +83,7 @@ public:
     std::map<QString, Target> &targets() { return m_targets; }
 
 private:
+    bool hasSeries(const QString &target) const;
     void remember(qint64 series, const RawSample &sample);
     bool writeTail(const QString &target, std::span<const TailSample> samples, qint64 *row);
 
@@ -90,8 +95,9 @@ private:
     std::map<SeriesKey, qint64> m_ids;
     std::unordered_map<qint64, Series> m_series;
     std::map<QString, Target> m_targets;
-    std::vector<SeriesKey> m_newKeys; ///< added in the open transaction
-    int m_commits = 0;                ///< since the last checkpoint
+    QHash<QString, QString> m_presentNames; ///< by former name
+    std::vector<SeriesKey> m_newKeys;       ///< added in the open transaction
+    int m_commits = 0;                      ///< since the last checkpoint
 };
 
 } // namespace rollcall

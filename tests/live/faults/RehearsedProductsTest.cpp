@@ -6,6 +6,7 @@
 #include "commands/GuideFollow.h"
 #include "guide/plan/Preparation.h"
 #include "guide/procedure/Rehearsal.h"
+#include "guide/procedure/WantedSettings.h"
 #include "guide/rollout/RolloutReport.h"
 
 #include <QTemporaryDir>
@@ -51,8 +52,11 @@ protected:
         options.session.workFolder = m_folder.path();
         options.session.soak = 1s;
         options.perform = [this](const ProcedurePlan &steps, const ProcedureStep &step, const GoAhead::Done &) {
-            for (const QString &line : rehearsalOf(steps, step))
+            for (QString line : rehearsalOf(steps, step)) {
+                if (!mistyped.isEmpty() && line.startsWith(u"set "))
+                    line = line.section(u' ', 0, 2) + u' ' + mistyped;
                 EXPECT_TRUE(DemoConsole(site->demo).obey(line).isOk) << line.toStdString();
+            }
         };
         guide.reset();
         m_text.clear();
@@ -84,6 +88,7 @@ private:
 
 protected:
     std::unique_ptr<WatchedDemo> site;
+    QString mistyped; ///< what is entered instead of the value that a step names
     std::unique_ptr<GuideFollow> guide;
 };
 
@@ -179,6 +184,27 @@ TEST_F(RehearsedProduct, ANodeThatServesTheWrongVersionIsNotCountedAsStopped)
     EXPECT_LT(absences[0].down, 30s);
     EXPECT_GT(absences[0].outOfProxy, 2min);
     EXPECT_FALSE(absences[0].isOver);
+}
+
+TEST_F(RehearsedProduct, AChangeOfOneNodeIsUndoneOnlyOnceTheOldValueIsBack)
+{
+    site = std::make_unique<WatchedDemo>(realisticDemo(), false);
+    const auto order = [this](const QString &line) { ASSERT_TRUE(DemoConsole(site->demo).obey(line).isOk); };
+    order(u"set node2 TeamSettings.SiteName Other"_s);
+    order(u"reload node2"_s);
+    site->runUntil(40s, [] { return false; });
+    GuideRequest request{.choices = {.procedure = u"config-change"_s, .isConfigInDatabase = true}};
+    wantedsettings::put(request.choices, {u"TeamSettings.SiteName=Mattermost"_s});
+    const Preparation made = prepare(site->state(), request, GuideRules::load(u"mattermost"_s));
+    mistyped = u"Mattermots"_s;
+    begin(made);
+    EXPECT_TRUE(prints("TeamSettings.SiteName = “Mattermost”"));
+    ASSERT_TRUE(prints("TeamSettings.SiteName is not “Mattermost” yet"));
+    EXPECT_FALSE(prints("   complete", 1min));
+    order(u"set TeamSettings.SiteName Mattermost"_s);
+    for (const QString &node : site->demo.nodeNames())
+        order(u"reload "_s + node);
+    EXPECT_TRUE(prints("   complete"));
 }
 
 TEST_F(RehearsedProduct, EveryOneRestarts)

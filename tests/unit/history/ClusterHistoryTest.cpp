@@ -70,6 +70,7 @@ protected:
         file.name = u"production"_s;
         Node node;
         node.name = u"app1"_s;
+        node.url = QUrl(u"http://192.0.2.1:8065"_s);
         file.nodes = {node};
         history = std::make_unique<ClusterHistory>(folder.filePath(u"h"_s), file, clock);
         QObject::connect(history.get(), &ClusterHistory::maintenanceChanged, history.get(),
@@ -85,7 +86,8 @@ protected:
         target->facts.specs[u"ping"_s] = std::make_shared<const ProbeInfo>(ProbeInfo{.isPrimary = true});
         target->facts.outcomes[u"ping"_s].at = clock.now();
         target->id = TargetId{0};
-        target->settings.name = u"app1"_s;
+        target->settings.name = file.nodes[0].name;
+        target->settings.url = file.nodes[0].url;
         target->version = version;
         target->facts.restarts = std::move(restarts);
         auto state = std::make_shared<ClusterState>();
@@ -98,12 +100,19 @@ protected:
         history->published(state);
     }
 
-    SeriesAnswer read()
+    void reopen()
+    {
+        history.reset();
+        clock.advance(std::chrono::minutes(10));
+        history = std::make_unique<ClusterHistory>(folder.filePath(u"h"_s), file, clock);
+    }
+
+    SeriesAnswer read(const QString &node = u"app1"_s)
     {
         std::optional<SeriesAnswer> answer;
         const qint64 now = clock.utc().toMSecsSinceEpoch();
         history->series()
-            .read({.keys = {{u"app1"_s, u"goroutines"_s}}, .from = now - 3600000, .to = now, .columns = 0},
+            .read({.keys = {{node, u"goroutines"_s}}, .from = now - 3600000, .to = now, .columns = 0},
                   [&](SeriesAnswer &&given) { answer = std::move(given); })
             .keepIn(history.get());
         EXPECT_TRUE(waitFor([&] { return answer.has_value(); }));
@@ -116,6 +125,45 @@ protected:
     bool isLoaded = false;
     std::unique_ptr<ClusterHistory> history;
 };
+
+TEST_F(ClusterHistoryTest, FindsWhatChangedWhileItWasClosedOnlyOnce)
+{
+    publish(u"11.7.8"_s, {});
+    const qint64 lastRead = clock.utc().toMSecsSinceEpoch();
+    for (int watch = 0; watch < 2; ++watch) {
+        reopen();
+        publish(u"11.7.9"_s, {});
+    }
+    std::vector<HistoryEvent> events = read().events;
+    std::erase_if(events, [](const HistoryEvent &each) { return each.kind != HistoryEvent::Kind::VersionChange; });
+    ASSERT_EQ(events.size(), 1U);
+    EXPECT_EQ(events[0].facts, (QJsonObject{{u"from"_s, u"11.7.8"_s}, {u"to"_s, u"11.7.9"_s}}));
+    EXPECT_EQ(events[0].notBefore, lastRead);
+}
+
+TEST_F(ClusterHistoryTest, ARenamedNodeKeepsItsPast)
+{
+    const auto watchAs = [this](const QString &name, const QString &version) {
+        file.nodes[0].name = name;
+        publish(version, {});
+        history->observed(observation(400), clock.utc(), name);
+    };
+    watchAs(u"app1"_s, u"11.7.8"_s);
+    watchAs(u"app1"_s, u"11.7.9"_s);
+    watchAs(u"while-open"_s, u"11.7.9"_s);
+    file.nodes[0].name = u"while-closed"_s;
+    reopen();
+    watchAs(u"while-closed"_s, u"11.7.9"_s);
+    const SeriesAnswer answer = read(u"while-closed"_s);
+    EXPECT_EQ(answer.lines.at(0).points.size(), 4U);
+    for (const HistoryEvent &event : answer.events)
+        EXPECT_EQ(event.target, event.kind == HistoryEvent::Kind::VersionChange ? u"while-closed"_s : QString());
+    EXPECT_EQ(read(u"app1"_s).lines.at(0).points.size(), 4U) << "for the charts of closed incidents";
+
+    file.nodes[0].url.setPort(8066);
+    watchAs(u"another"_s, u"11.7.9"_s);
+    EXPECT_EQ(read(u"another"_s).lines.at(0).points.size(), 1U);
+}
 
 TEST_F(ClusterHistoryTest, KeepsFiguresAndWhatHappened)
 {

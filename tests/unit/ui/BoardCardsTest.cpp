@@ -222,6 +222,22 @@ TEST_F(BoardCardsTest, AStoppedNodeDividesNoFrameButASplitDoes)
     EXPECT_EQ(BoardShape::of(model()).endOfFrame(0, 3), 1U);
 }
 
+TEST_F(BoardCardsTest, ASplitOfFiftyNodesIsTwoGroupsInSight)
+{
+    std::vector<int> few, others;
+    for (int node = 0; node < 50; ++node)
+        (node % 3 == 1 ? few : others).push_back(node);
+    const ClusterKey key = clusters.add(nodes(50).agreed().split(few, others).add(Code::ClusterSplit, few));
+    settleLayouts();
+    ASSERT_TRUE(view().showsIslands());
+    EXPECT_EQ(BoardShape::of(model()).islands.size(), 2U);
+    EXPECT_LT(placeOf(key, few.back()).bottom(), placeOf(key, others.front()).top());
+    EXPECT_LT(placeOf(key, others.back()).bottom(), view().viewport()->height());
+    clusters.publish(key, nodes(50).agreed().state());
+    settleLayouts();
+    EXPECT_FALSE(view().showsIslands());
+}
+
 TEST_F(BoardCardsTest, AmongManyNodesTheCardLeadsToWhoSeesWhom)
 {
     const ClusterKey key = clusters.add(nodes(30).agreed());

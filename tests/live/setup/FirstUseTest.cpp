@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Begins where a user begins: an empty home, one address and a token. The cluster is added through the window, with no
+// file and no option. Then each job gets its fault, in virtual time.
+#include "commands/DemoConsole.h"
+#include "diagnosis/ProblemWording.h"
+#include "live/gossip/Namespace.h"
+#include "secrets/SecretVault.h"
+#include "support/PrintTo.h"
+#include "support/ScriptedPrompts.h"
+#include "support/VirtualCommand.h"
+#include "trust/Agreements.h"
+#include "ui/MainWindow.h"
+#include "ui/models/GuideSessions.h"
+#include "ui/models/WatchedClusters.h"
+#include "ui/setup/SetupDialog.h"
+#include "ui/setup/StartSetup.h"
+#include "ui/shell/Shell.h"
+#include "ui/widgets/TextGridView.h"
+#include "watch/Watches.h"
+
+#include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QTest>
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+/// The parameter is the product of the built-in cluster.
+class FirstUse : public testing::TestWithParam<QString>
+{
+protected:
+    void SetUp() override
+    {
+        ASSERT_EQ(network.fault().toStdString(), "");
+        if (!network.refusal().isEmpty())
+            GTEST_SKIP() << qPrintable(network.refusal());
+        window.resize(1280, 800);
+        window.show();
+        ASSERT_NO_FATAL_FAILURE(addCluster());
+        ASSERT_NO_FATAL_FAILURE(awaitHealth());
+    }
+
+    bool isCluster() const { return GetParam() == u"mattermost"; }
+    ClusterStatePtr state() const { return live.state(live.keys().at(0)); }
+    std::string headline() const { return headlineOf(*state()).toStdString(); }
+
+    bool await(Milliseconds longest, const std::function<bool()> &isDone)
+    {
+        const auto isSettledAndDone = [&isDone] {
+            settle();
+            return isDone();
+        };
+        return demo.runUntil(longest, isSettledAndDone, 250ms);
+    }
+
+    void awaitHealth()
+    {
+        ASSERT_TRUE(await(3min, [this] { return !state()->isFirstSweep && state()->state == State::Ok; }))
+            << headline();
+        await(1min, [] { return false; });
+    }
+
+    void order(const QString &line) { ASSERT_TRUE(DemoConsole(demo.cluster).obey(line).isOk) << qPrintable(line); }
+
+    template <class Widget>
+    Widget *usable(const char *name)
+    {
+        const QList<Widget *> all = window.findChildren<Widget *>(QLatin1StringView(name));
+        const auto found =
+            std::ranges::find_if(all, [](Widget *each) { return each->isVisible() && each->isEnabled(); });
+        return found == all.end() ? nullptr : *found;
+    }
+
+    void press(const char *name)
+    {
+        ASSERT_TRUE(await(1min, [&] { return usable<QAbstractButton>(name) != nullptr; })) << name;
+        usable<QAbstractButton>(name)->click();
+    }
+
+    void addCluster()
+    {
+        const ClusterFile site = ClusterFile::load(demo.file()).value();
+        QFile token(site.token->name);
+        ASSERT_TRUE(token.open(QFile::ReadOnly));
+        SetupDialog *dialog = startSetup(window);
+        const auto isIdle = [dialog] { return !dialog->discovery().isBusy(); };
+        dialog->enter((isCluster() ? site.publicUrl : site.nodes.at(0).url).toString());
+        ASSERT_TRUE(await(1min, isIdle));
+        ASSERT_NO_FATAL_FAILURE(press("next"));
+        ASSERT_TRUE(usable<QLineEdit>("token"));
+        usable<QLineEdit>("token")->setText(QString::fromUtf8(token.readAll().trimmed()));
+        ASSERT_NO_FATAL_FAILURE(press("testCredential"));
+        ASSERT_TRUE(await(1min, isIdle));
+        for (int step = 0; step < 2; ++step)
+            ASSERT_NO_FATAL_FAILURE(press("next"));
+        ASSERT_TRUE(await(1min, [this] { return !live.keys().empty(); }));
+    }
+
+    /// Waits until the table of Compare has these words.
+    void expectInTable(const QString &words)
+    {
+        const auto rows = [this] {
+            const TextGridView *table = usable<TextGridView>("compareSettings");
+            return table ? table->grid().toCsv() : QString();
+        };
+        QTimer pace; // the page rests between two readings, in real time
+        pace.start(2);
+        const auto isShown = [&] {
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+            return rows().contains(words);
+        };
+        ASSERT_TRUE(await(10min, isShown)) << qPrintable(rows());
+    }
+
+    Namespace network;
+    QTemporaryDir home;
+    QSettings settings{home.filePath(u"settings.ini"_s), QSettings::IniFormat};
+    Theme theme{*qApp, settings};
+    ScriptedPrompts prompts;
+    VirtualDemo demo{{}, {.product = GetParam(), .version = DemoCluster::supportedRelease(), .isRealistic = true}};
+    SecretVault vault{nullptr, home.filePath(u"secrets"_s)};
+    Agreements agreements{home.filePath(u"agreements.json"_s)};
+    SetupMeans means{.clock = demo.clock,
+                     .http = demo.http,
+                     .secrets = {.keychain = &vault},
+                     .agreements = &agreements,
+                     .sshConfiguration = {}};
+    Watches watches{demo.clock, demo.http, means.secrets, home.filePath(u"history"_s), &agreements};
+    WatchedClusters live{watches};
+    GuideSessions guide{live, demo.clock, {home.filePath(u"journals"_s), home.filePath(u"work"_s)}};
+    MainWindow window{{.clusters = live,
+                       .theme = theme,
+                       .prompts = prompts,
+                       .settings = settings,
+                       .guide = &guide,
+                       .clock = &demo.clock,
+                       .secrets = &vault,
+                       .setup = &means}};
+};
+
+INSTANTIATE_TEST_SUITE_P(Sites, FirstUse, testing::Values(u"mattermost"_s, u"mattermost-free"_s),
+                         [](const auto &each) { return each.index == 0 ? "Cluster" : "FreeServer"; });
+
+TEST_P(FirstUse, TheHeadlineNamesTheNodeThatIsDown)
+{
+    EXPECT_EQ(state()->file->nodes.size(), isCluster() ? 3U : 1U);
+    order(u"fault node-crash:node1"_s);
+    EXPECT_TRUE(await(1min, [this] { return state()->state == State::Critical; }));
+    EXPECT_THAT(headline(), testing::HasSubstr("mm-node-1"));
+}
+
+TEST_P(FirstUse, ASettingThatChangedWhileItWasClosedIsShownAndLeadsToItsUndoing)
+{
+    const QString path = watches.at(0).path;
+    watches.close(0);
+    order(u"set TeamSettings.SiteName Not “ours”, at all"_s);
+    for (const QString &node : demo.cluster.nodeNames())
+        order(u"reload "_s + node);
+    demo.clock.advance(3h);
+    ASSERT_TRUE(watches.open(path).ok());
+    ASSERT_NO_FATAL_FAILURE(awaitHealth());
+
+    window.showPage(u"compare"_s);
+    ASSERT_NO_FATAL_FAILURE(press("compareTime"));
+    ASSERT_NO_FATAL_FAILURE(expectInTable(u"TeamSettings.SiteName,Mattermost,\"Not “ours”, at all\""_s));
+    TextGridView &table = *usable<TextGridView>("compareSettings");
+    ASSERT_EQ(table.grid().rows.size(), 2U) << qPrintable(table.grid().toCsv());
+    EXPECT_TRUE(table.grid().rows[0].cells[0].text.endsWith(u"while nothing was watching"));
+
+    QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, table.visualRect(table.model()->index(0, 3)).center());
+    ASSERT_EQ(window.currentPage()->id(), u"guide"_s);
+    ASSERT_TRUE(await(1min, [this] { return usable<QLineEdit>("guideKeys") != nullptr; }));
+    EXPECT_EQ(usable<QLineEdit>("guideKeys")->text(), u"TeamSettings.SiteName=Mattermost"_s);
+}
+
+using FirstUseOfACluster = FirstUse;
+INSTANTIATE_TEST_SUITE_P(Sites, FirstUseOfACluster, testing::Values(u"mattermost"_s));
+
+TEST_P(FirstUseOfACluster, ANodeWithAnotherMailServerShowsWithinAMinute)
+{
+    order(u"set node2 EmailSettings.SMTPServer other.example.com"_s);
+    order(u"reload node2"_s);
+    EXPECT_TRUE(await(1min, [this] { return state()->state == State::Critical; }));
+    EXPECT_THAT(headline(), testing::HasSubstr("mm-node-2"));
+    window.showPage(u"compare"_s);
+    expectInTable(u"other.example.com"_s);
+}
+
+TEST_P(FirstUseOfACluster, ANodeThatNoPeerListsIsNotHealthy)
+{
+    order(u"fault gossip-split:node3"_s);
+    EXPECT_TRUE(await(2min, [this] { return state()->state == State::Critical; }));
+    EXPECT_THAT(headline(), testing::HasSubstr("mm-node-3"));
+}
+
+} // namespace
+} // namespace rollcall::test
