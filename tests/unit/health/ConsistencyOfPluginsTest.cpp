@@ -10,10 +10,17 @@ using test::Bench;
 using test::bytes;
 using test::lines;
 
+void listAllThree(Bench &bench)
+{
+    bench.pingAll();
+    for (const int node : {1, 2, 3})
+        bench.list(node, {bench.member(1, u"a"_s), bench.member(2, u"a"_s), bench.member(3, u"a"_s)});
+}
+
 TEST(Plugin, DiffersByVersionOrState)
 {
     Bench bench(3);
-    configs(bench, {u"a"_s, u"a"_s, u"a"_s});
+    listAllThree(bench);
     PluginsFact fact;
     for (const int node : {1, 2, 3}) {
         fact.plugins.push_back({u"com.jira"_s, u"id%1"_s.arg(node), u"4.0.0"_s, 2});
@@ -63,7 +70,7 @@ void reportPlugins(Bench &bench, const PluginsFact &fact)
 TEST(Plugin, MissingOnOneNode)
 {
     Bench bench(3);
-    configs(bench, {u"a"_s, u"a"_s, u"a"_s});
+    listAllThree(bench);
     PluginsFact fact = twoPlugins();
     fact.plugins.pop_back();
     reportPlugins(bench, fact);
@@ -76,7 +83,7 @@ TEST(Plugin, MissingOnOneNode)
 TEST(Plugin, InstalledOnOneNodeOnly)
 {
     Bench bench(3);
-    configs(bench, {u"a"_s, u"a"_s, u"a"_s});
+    listAllThree(bench);
     PluginsFact fact = twoPlugins();
     fact.plugins.push_back({u"todo"_s, u"id2"_s, u"0.7.0"_s, 2});
     reportPlugins(bench, fact);
@@ -86,7 +93,7 @@ TEST(Plugin, InstalledOnOneNodeOnly)
 TEST(Plugin, InstalledOrRemovedBetweenTwoAnswersIsNoDifference)
 {
     Bench bench(3);
-    configs(bench, {u"a"_s, u"a"_s, u"a"_s});
+    listAllThree(bench);
     reportPlugins(bench, twoPlugins());
     PluginsFact later = twoPlugins();
     for (PluginState &plugin : later.plugins)
@@ -99,7 +106,7 @@ TEST(Plugin, InstalledOrRemovedBetweenTwoAnswersIsNoDifference)
 TEST(Plugin, ANodeWithANewIdLacksNothing)
 {
     Bench bench(3);
-    configs(bench, {u"a"_s, u"a"_s, u"a"_s});
+    listAllThree(bench);
     PluginsFact fact = twoPlugins();
     fact.plugins[4].clusterId = fact.plugins[5].clusterId = u"before its restart"_s;
     reportPlugins(bench, fact);
@@ -109,7 +116,7 @@ TEST(Plugin, ANodeWithANewIdLacksNothing)
 TEST(Plugin, AFailureIsSaidOnceAndHidesNoOtherDifference)
 {
     Bench bench(3);
-    configs(bench, {u"a"_s, u"a"_s, u"a"_s});
+    listAllThree(bench);
     PluginsFact fact = twoPlugins();
     fact.plugins[0].state = 4;
     fact.plugins.pop_back();
