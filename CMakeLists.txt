@@ -44,6 +44,10 @@ include(RollcallMoc)
 include(RollcallUnity)
 include(RollcallRooms)
 qt_standard_project_setup()
+# CMake would keep room for Qt's install path by a row of colons, and each means the working folder to the loader.
+set(CMAKE_INSTALL_RPATH "")
+set(CMAKE_BUILD_WITH_INSTALL_RPATH ON)
+set(CMAKE_INSTALL_RPATH_USE_LINK_PATH ON)
 set(CMAKE_AUTOMOC OFF)
 set(CMAKE_AUTOUIC OFF)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # or a room would not be compiled before all below it are

@@ -92,6 +92,11 @@ void AccessLogReader::forget(const QString &target)
     m_runner.tell(target, AccessFact());
 }
 
+bool AccessLogReader::keepsRefusals() const
+{
+    return m_file && accessLogIdentity(*m_file) == accessLogIdentity(m_watch.file());
+}
+
 void AccessLogReader::rest()
 {
     m_collection.reset();

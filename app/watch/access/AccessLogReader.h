@@ -33,6 +33,7 @@ private:
     std::vector<Request> wanted(const ClusterState &state) override;
     void read(const QString &, Visit &visit) override;
     void forget(const QString &target) override;
+    bool keepsRefusals() const override;
     void rest() override;
     void search();
     void readPlace();

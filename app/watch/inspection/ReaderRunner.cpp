@@ -43,7 +43,8 @@ void ReaderRunner::lookAhead()
 void ReaderRunner::readNow(WatchReader &reader)
 {
     reader.m_hasBegun = true;
-    reader.m_refusedUntil.clear();
+    if (!reader.keepsRefusals())
+        reader.m_refusedUntil.clear();
     refresh(reader, {});
 }
 

@@ -34,6 +34,8 @@ public:
     virtual std::vector<Request> wantedAhead() { return {}; }
     /// Makes the requests, and tells what their answers say.
     virtual void read(const QString &target, Visit &visit) = 0;
+    /// When the cluster file is read again: true if nothing has changed that a refusal may depend on.
+    virtual bool keepsRefusals() const { return false; }
     /// It was read, and is no longer wanted.
     virtual void forget(const QString & /*target*/) {}
     /// The watch is paused or offline, and no reading is under way.
@@ -86,7 +88,7 @@ public:
     void lookOnce();
     /// See WatchReader::wantedAhead().
     void lookAhead();
-    /// In spite of pauses and refusals.
+    /// In spite of pauses, and of refusals unless the reader keeps them.
     void readNow(WatchReader &reader);
     /// Reads what is older than `age`, unless it was refused.
     void refresh(WatchReader &reader, Milliseconds age);

@@ -51,6 +51,11 @@ class Contents(unittest.TestCase):
         print(f'{DEB.stat().st_size / 1e6:.1f} MB, {installed / 1e6:.1f} MB installed', end=' ', flush=True)
         self.assertLess(DEB.stat().st_size, 15e6)
 
+    def test_no_library_is_loaded_from_the_working_folder(self):
+        for program in self.home / 'usr/bin/rollcall', SOURCE / 'build/release/rollcall':
+            lists = re.findall(r'R(?:UN)?PATH.*\[(.*)\]', run('readelf', '--dynamic', program))
+            self.assertEqual([path for each in lists for path in each.split(':') if not path.startswith('/')], [])
+
     def test_the_help_has_its_pictures(self):
         folder = self.share / 'doc/rollcall/help'
         links = [link for page in folder.glob('*.md') for link in re.findall(r'!\[.*\]\((.+)\)', page.read_text('utf-8'))]
