@@ -21,7 +21,11 @@ constexpr qsizetype MostCompressed = 512; ///< bytes; more takes the harness too
 
 /// LZW without the work: literals alone, and a clear before the codes grow over 9 bits. What the harness does itself is
 /// no coverage.
-__attribute__((no_sanitize("coverage"))) QByteArray literals(QByteArrayView plain)
+#ifdef __clang__
+__attribute__((no_sanitize("coverage")))
+#endif
+QByteArray
+literals(QByteArrayView plain)
 {
     QByteArray bytes(plain.size() * 5 / 4 + 8, '\0');
     char *const out = bytes.data();
