@@ -94,8 +94,9 @@ SettingChanges SettingChanges::between(const ConfigFact &before, const ConfigFac
     ChangedKeys changed;
     for (const auto &[key, digest] : all.asKeyValueRange()) {
         const bool isInBoth = before.digests.contains(key) && after.digests.contains(key);
-        if ((isInBoth && digest.startsWith(before.digests[key])) || before.unreadable.contains(key) ||
-            after.unreadable.contains(key))
+        const QByteArray was = before.digests.value(key);
+        if ((isInBoth && (was.isEmpty() ? digest : digest.left(was.size())) == was) ||
+            before.unreadable.contains(key) || after.unreadable.contains(key))
             continue;
         if (const QRegularExpressionMatch plugin = pluginSwitch.match(key); plugin.hasMatch()) {
             if (const bool isOn = after.values[key] == u"true"; isOn != (before.values[key] == u"true"))

@@ -82,7 +82,7 @@ void CompareReader::start(bool isAwaited)
         return sheet;
     };
     if (m_subject.mode == Mode::Time)
-        readEvents(state->utc);
+        readEvents(*state);
     else if (isAwaited && state->targets.size() <= MostAtOnce)
         finish(compare());
     else
@@ -110,17 +110,27 @@ void CompareReader::readFiles()
     m_reading.onCancel([isCancelled] { *isCancelled = true; });
 }
 
-void CompareReader::readEvents(const QDateTime &now)
+void CompareReader::readEvents(const ClusterState &state)
 {
     SeriesSource *series = m_clusters.series(m_subject.cluster);
     if (!series)
         return finish(
             {.emptyTitle = tr("No history is kept"), .emptyText = m_clusters.historyTrouble(m_subject.cluster)});
-    const SeriesQuery query{{}, 0, now.toMSecsSinceEpoch()};
-    m_reading = series->read(query, [this, today = now.toLocalTime().date()](SeriesAnswer &&answer) {
-        run([events = std::move(answer.events), today, canUndo = m_subject.canUndo] {
-            return TimeComparison::of(events, today, canUndo);
-        });
+    InventoryComparison::Omission unread{.reason = InventoryComparison::Reason::Unread};
+    for (const TargetStatePtr &node : state.targets) {
+        if (node->settings.isNode() && !current(node->facts.config) && !node->facts.settingsFile.orEmpty().isRead)
+            unread.nodes << node->settings.name;
+    }
+    const bool isLive = !m_clusters.isRecorded();
+    const auto compare = [unread, isLive, canUndo = m_subject.canUndo,
+                          today = state.utc.toLocalTime().date()](const std::vector<HistoryEvent> &events) {
+        CompareSheet sheet = TimeComparison::of(events, today, canUndo);
+        if (isLive && !unread.nodes.isEmpty())
+            sheet.gaps.prepend(CompareWords::gap(unread));
+        return sheet;
+    };
+    m_reading = series->read({{}, 0, state.utc.toMSecsSinceEpoch()}, [this, compare](SeriesAnswer &&answer) {
+        run(std::bind_front(compare, std::move(answer.events)));
     });
 }
 

@@ -49,7 +49,7 @@ Q_SIGNALS:
 private:
     void start(bool isAwaited);
     void readFiles();
-    void readEvents(const QDateTime &now);
+    void readEvents(const ClusterState &state);
     void run(std::function<CompareSheet()> work);
     void finish(CompareSheet sheet);
 

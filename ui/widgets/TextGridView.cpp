@@ -130,11 +130,19 @@ double gridIndent(const TextGrid::Column &column)
     return column.node >= 0 ? 1.75 : 0;
 }
 
-Theme::Text gridFont(const TextGrid::Row &row, const TextGrid::Cell &cell)
+Theme::Text gridTextOf(const TextGrid::Row &row, const TextGrid::Cell &cell)
 {
     if (row.isHeading && cell.link.isEmpty())
         return Theme::Text::Title;
     return cell.isCode ? Theme::Text::Mono : Theme::Text::Body;
+}
+
+QFont gridFont(const Theme &theme, Theme::Text text)
+{
+    QFont font = theme.font(text == Theme::Text::Title ? Theme::Text::Body : text);
+    if (text == Theme::Text::Title)
+        font.setWeight(QFont::DemiBold);
+    return font;
 }
 
 class TextGridDelegate final : public QStyledItemDelegate
@@ -169,7 +177,8 @@ public:
                             : !cell.link.isEmpty()     ? colours.accent
                             : cell.look == Look::Muted ? colours.secondary
                                                        : colours.text);
-            GridText(cell.text, m_theme.font(gridFont(m_model.rowAt(index), cell)), rect.width()).paint(*painter, rect);
+            GridText(cell.text, gridFont(m_theme, gridTextOf(m_model.rowAt(index), cell)), rect.width())
+                .paint(*painter, rect);
         }
         painter->restore();
     }
@@ -326,14 +335,14 @@ int TextGridView::fitInto(int room)
 
     std::map<Theme::Text, GridRuler> rulers;
     for (const Theme::Text font : {Theme::Text::Body, Theme::Text::Mono, Theme::Text::Title})
-        rulers.try_emplace(font, m_theme, m_theme.font(font));
+        rulers.try_emplace(font, m_theme, gridFont(m_theme, font));
     int total = horizontalHeader()->isHidden() ? 0 : head;
     for (int at = 0; const TextGrid::Row &row : grid().rows) {
         int height = 0;
         for (std::size_t column = 0; column < widths.size(); ++column) {
             const TextGrid::Cell &cell = row.cells[column];
             const int width = column == 0 ? std::reduce(widths.begin(), widths.begin() + row.spans) : widths[column];
-            height = std::max(height, rulers.at(gridFont(row, cell)).height(cell.text, width, gridIndent(cell)));
+            height = std::max(height, rulers.at(gridTextOf(row, cell)).height(cell.text, width, gridIndent(cell)));
         }
         setRowHeight(at++, height);
         total += height;

@@ -134,7 +134,10 @@ QByteArray HistoryExcerpt::toLine() const
         return QJsonArray{row.key.target, row.key.metric, int(row.tier), text(row.packed)};
     };
     const auto event = [](const HistoryEvent &row) {
-        return QJsonArray{row.at, int(row.kind), row.target, row.facts, row.notBefore};
+        QJsonArray fields{row.at, int(row.kind), row.target, row.facts};
+        if (row.notBefore > 0)
+            fields.append(row.notBefore);
+        return fields;
     };
     const auto change = [&](const ChangeRows::Row &row) {
         return QJsonArray{row.utc, row.state, row.verdict, text(row.content)};

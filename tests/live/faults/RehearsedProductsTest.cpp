@@ -190,18 +190,18 @@ TEST_F(RehearsedProduct, AChangeOfOneNodeIsUndoneOnlyOnceTheOldValueIsBack)
 {
     site = std::make_unique<WatchedDemo>(realisticDemo(), false);
     const auto order = [this](const QString &line) { ASSERT_TRUE(DemoConsole(site->demo).obey(line).isOk); };
-    order(u"set node2 TeamSettings.SiteName Other"_s);
+    order(u"set node2 FileSettings.MaxFileSize 1"_s);
     order(u"reload node2"_s);
     site->runUntil(40s, [] { return false; });
     GuideRequest request{.choices = {.procedure = u"config-change"_s, .isConfigInDatabase = true}};
-    wantedsettings::put(request.choices, {u"TeamSettings.SiteName=Mattermost"_s});
+    wantedsettings::put(request.choices, {u"FileSettings.MaxFileSize=104857600"_s});
     const Preparation made = prepare(site->state(), request, GuideRules::load(u"mattermost"_s));
-    mistyped = u"Mattermots"_s;
+    mistyped = u"10485760"_s;
     begin(made);
-    EXPECT_TRUE(prints("TeamSettings.SiteName = “Mattermost”"));
-    ASSERT_TRUE(prints("TeamSettings.SiteName is not “Mattermost” yet"));
+    EXPECT_TRUE(prints("FileSettings.MaxFileSize = “104857600”"));
+    ASSERT_TRUE(prints("FileSettings.MaxFileSize is not “104857600” yet"));
     EXPECT_FALSE(prints("   complete", 1min));
-    order(u"set TeamSettings.SiteName Mattermost"_s);
+    order(u"set FileSettings.MaxFileSize 104857600"_s);
     for (const QString &node : site->demo.nodeNames())
         order(u"reload "_s + node);
     EXPECT_TRUE(prints("   complete"));

@@ -50,7 +50,7 @@ protected:
     }
 
     bool isCluster() const { return GetParam() == u"mattermost"; }
-    ClusterStatePtr state() const { return live.state(live.keys().at(0)); }
+    ClusterStatePtr state() const { return stableOf(live.state(live.keys().at(0))); }
     std::string headline() const { return headlineOf(*state()).toStdString(); }
 
     bool await(Milliseconds longest, const std::function<bool()> &isDone)
@@ -162,7 +162,8 @@ TEST_P(FirstUse, ASettingThatChangedWhileItWasClosedIsShownAndLeadsToItsUndoing)
 {
     const QString path = watches.at(0).path;
     watches.close(0);
-    order(u"set TeamSettings.SiteName Not “ours”, at all"_s);
+    await(1s, [] { return false; });
+    order(u"set FileSettings.MaxFileSize 1048576"_s);
     for (const QString &node : demo.cluster.nodeNames())
         order(u"reload "_s + node);
     demo.clock.advance(3h);
@@ -171,7 +172,7 @@ TEST_P(FirstUse, ASettingThatChangedWhileItWasClosedIsShownAndLeadsToItsUndoing)
 
     window.showPage(u"compare"_s);
     ASSERT_NO_FATAL_FAILURE(press("compareTime"));
-    ASSERT_NO_FATAL_FAILURE(expectInTable(u"TeamSettings.SiteName,Mattermost,\"Not “ours”, at all\""_s));
+    ASSERT_NO_FATAL_FAILURE(expectInTable(u"FileSettings.MaxFileSize,104857600,1048576"_s));
     TextGridView &table = *usable<TextGridView>("compareSettings");
     ASSERT_EQ(table.grid().rows.size(), 2U) << qPrintable(table.grid().toCsv());
     EXPECT_TRUE(table.grid().rows[0].cells[0].text.endsWith(u"while nothing was watching"));
@@ -179,7 +180,7 @@ TEST_P(FirstUse, ASettingThatChangedWhileItWasClosedIsShownAndLeadsToItsUndoing)
     QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, table.visualRect(table.model()->index(0, 3)).center());
     ASSERT_EQ(window.currentPage()->id(), u"guide"_s);
     ASSERT_TRUE(await(1min, [this] { return usable<QLineEdit>("guideKeys") != nullptr; }));
-    EXPECT_EQ(usable<QLineEdit>("guideKeys")->text(), u"TeamSettings.SiteName=Mattermost"_s);
+    EXPECT_EQ(usable<QLineEdit>("guideKeys")->text(), u"FileSettings.MaxFileSize=104857600"_s);
 }
 
 using FirstUseOfACluster = FirstUse;

@@ -203,9 +203,10 @@ TEST(Problems, OneKeepsItsIdAndItsChangesWhenItsCauseBecomesClearer)
     QStringList changes;
     for (const ChangeLine &change : storyFrom(later).changes)
         changes << change.text;
+    const QString late = u" (seen then; it may be up to 24 min older)"_s;
     EXPECT_EQ(changes, (QStringList{u"app1, app2 and app3: version 10.2.0 became 10.3.0"_s,
-                                    u"app2: SqlSettings.DataSource changed"_s,
-                                    u"app2: plugin calls went from 10.2.0 to 10.3.0"_s}));
+                                    u"app2: SqlSettings.DataSource changed"_s + late,
+                                    u"app2: plugin calls went from 10.2.0 to 10.3.0"_s + late}));
 }
 
 TEST(Problems, AHeadlineIsOneShortClause)

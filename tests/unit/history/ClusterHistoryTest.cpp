@@ -154,6 +154,7 @@ TEST_F(ClusterHistoryTest, ARenamedNodeKeepsItsPast)
     file.nodes[0].name = u"while-closed"_s;
     reopen();
     watchAs(u"while-closed"_s, u"11.7.9"_s);
+    publish(u"11.7.9"_s, {}); // which writes the last figures
     const SeriesAnswer answer = read(u"while-closed"_s);
     EXPECT_EQ(answer.lines.at(0).points.size(), 4U);
     for (const HistoryEvent &event : answer.events)

@@ -192,6 +192,7 @@ TEST_F(ComparePageTest, OverTimeListsEachChangeOnceNewestFirst)
     ASSERT_EQ(table().grid().rows.size(), 2U);
     EXPECT_TRUE(table().grid().rows[0].isHeading);
     EXPECT_THAT(rows(), testing::HasSubstr("Version,10.5.0,10.11.2,app1 and app2"));
+    EXPECT_TRUE(child<QWidget>("compareGaps").property("text").toString().startsWith(u"Configuration: not read"));
 }
 
 TEST_F(ComparePageTest, OverTimeShowsBothValuesUnlessTheyAreHidden)
