@@ -24,6 +24,7 @@ void GuideCommand::readKept()
                   [this](const KeptFetch::Request &each) { return m_kept->host(each.machine.node) != nullptr; });
     Agreements &agreements = m_watch->agreements();
     std::vector<Agreement> awaited;
+    awaited.reserve(requests.size());
     for (const KeptFetch::Request &each : requests)
         awaited.push_back(agreementOn(each.machine, each.command));
     if (m_invocation.trusts)

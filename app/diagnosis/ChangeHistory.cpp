@@ -13,10 +13,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Each node is read at its own time.
-constexpr qint64 SeenTogether = 2 * 60'000;
+constexpr qint64 SeenTogether = qint64{2} * 60'000;
 /// A change that goes from node to node, as an upgrade does.
-constexpr qint64 RolledOutWithin = 30 * 60'000;
-constexpr qint64 IncidentWithin = 10 * 60'000;
+constexpr qint64 RolledOutWithin = qint64{30} * 60'000;
+constexpr qint64 IncidentWithin = qint64{10} * 60'000;
 
 std::vector<ChangeEntry::Row> changeRowsOf(const HistoryEvent &event)
 {

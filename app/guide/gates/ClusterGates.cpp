@@ -100,6 +100,7 @@ std::optional<GateResult> disagreementOf(const std::vector<const TargetState *> 
                                          bool &areSecretsOpen)
 {
     std::vector<NodeConfig> configs;
+    configs.reserve(nodes.size());
     for (const TargetState *node : nodes)
         configs.push_back(nodeConfigOf(*node));
     const ConfigDifference difference = compareNodeConfigs(configs);

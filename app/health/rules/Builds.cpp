@@ -46,7 +46,7 @@ Grouping byClientHash(const RuleInput &input, std::span<const TargetId> nodes)
 
 Grouping byBuild(const RuleInput &input, std::span<const TargetId> nodes)
 {
-    const Grouping numbers = groupBy(input, nodes, [](const TargetInput &t) {
+    Grouping numbers = groupBy(input, nodes, [](const TargetInput &t) {
         const IdentityFact *identity = current(t.facts->identity);
         return identity && !identity->clientConfigHash.isEmpty() ? fit(identity->build) : QString();
     });

@@ -72,7 +72,7 @@ TEST_F(ReportCommand, AnOutageReachesTheStatusPageAndTheSummary)
     const QString file = demo.file();
     Program watch({u"watch"_s, file, u"--trust"_s, u"--page"_s, output}, {u"XDG_DATA_HOME="_s + folder.path()});
     const auto shows = [this](const char *text) {
-        return waitUntil([&] { return written().find(text) != std::string::npos; });
+        return waitUntil([&] { return written().contains(text); });
     };
     ASSERT_TRUE(shows("The service is working")) << watch.errors.toStdString();
     for (const char *node : {"node1", "node2", "node3"})

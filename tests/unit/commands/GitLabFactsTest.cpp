@@ -97,7 +97,7 @@ TEST_F(GitLabFacts, ARemovedKeyRefusesThePlanAndIsNamed)
 
 TEST_F(GitLabFacts, KeysAreAskedForOnlyWhereTheFileMayHideThem)
 {
-    const auto asks = [this] { return asked(u"19.0.12"_s).find("removes in gitlab.rb") != std::string::npos; };
+    const auto asks = [this] { return asked(u"19.0.12"_s).contains("removes in gitlab.rb"); };
     site(u"18.11.15"_s, plain + "gitlab_rails['smtp_password'] = File.read('/run/secrets/smtp')\n");
     EXPECT_FALSE(asks());
     for (const char *line : {"from_file '/etc/gitlab/more.rb'", "gitaly['configuration'] = JSON.parse(text)",
