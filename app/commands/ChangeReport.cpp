@@ -71,7 +71,7 @@ QJsonObject changesJson(const std::vector<ChangeEntry> &entries)
     return {{u"schema"_s, 1}, {u"changes"_s, all}};
 }
 
-QString changesText(const std::vector<ChangeEntry> &entries, const QString &file)
+QString changesText(const std::vector<ChangeEntry> &entries, const QString &file, const ClusterState &state)
 {
     const Wording wording;
     const Phrases phrases(wording.language(), nullptr);
@@ -89,7 +89,7 @@ QString changesText(const std::vector<ChangeEntry> &entries, const QString &file
             text += u"  %1 later, an incident began: %2\n"_s.arg(
                 phrases.duration(Milliseconds(entry.incident->at - entry.at)),
                 incidentReason(*entry.incident, wording));
-        if (QStringList words = wantedsettings::undoing(entry); !words.isEmpty()) {
+        if (QStringList words = wantedsettings::undoing(entry, state); !words.isEmpty()) {
             std::ranges::transform(words, words.begin(), shellWord);
             text += u"  To undo: rollcall guide %1 config-change %2\n"_s.arg(shellWord(file), words.join(u' '));
         }

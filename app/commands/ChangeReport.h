@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagnosis/ChangeHistory.h"
+#include "health/state/ClusterState.h"
 
 namespace rollcall {
 
@@ -10,6 +11,6 @@ namespace rollcall {
 
 QJsonObject changesJson(const std::vector<ChangeEntry> &entries);
 /// `file`: the cluster's, for the commands that undo a change.
-QString changesText(const std::vector<ChangeEntry> &entries, const QString &file);
+QString changesText(const std::vector<ChangeEntry> &entries, const QString &file, const ClusterState &state);
 
 } // namespace rollcall

@@ -137,7 +137,11 @@ void CompareCommand::printHistory(const ClusterState &state)
         return take(events.error());
     if (std::exchange(m_isFinished, true))
         return;
-    events.value().append_range(EventDetector(storedreadings::read(folder)).take(state));
+    EventDetector detector(storedreadings::read(folder));
+    const QMap<QString, QString> renames = detector.followRenames(*state.file);
+    for (HistoryEvent &event : events.value())
+        event.target = renames.value(event.target, event.target);
+    events.value().append_range(detector.take(state));
     std::ranges::stable_sort(events.value(), {}, &HistoryEvent::at);
     const std::vector<ChangeEntry> entries = changeHistory(events.value());
     QStringList gaps = m_engine->problems();
@@ -150,7 +154,7 @@ void CompareCommand::printHistory(const ClusterState &state)
     if (m_invocation.isJson)
         m_terminal.out.write(QJsonDocument(changesJson(entries)).toJson(QJsonDocument::Indented));
     else if (!m_invocation.isQuiet)
-        m_terminal.out.write(changesText(entries, m_invocation.file));
+        m_terminal.out.write(changesText(entries, m_invocation.file, state));
     Q_EMIT finished(!entries.empty() ? 1 : gaps.isEmpty() ? 0 : ExitUnknown);
 }
 

@@ -68,7 +68,7 @@ bool isQuotableSetting(const QString &key, const QString &value, bool isLiteral)
     if (isLiteral && (value == u"true" || value == u"false" || !key.startsWith(u"PluginSettings.Plugins.")))
         return true;
     const SettingKind kind = kindOfSetting(key);
-    if (kind == SettingKind::Secret || kind == SettingKind::Label || value.contains(u'«'))
+    if (kind == SettingKind::Secret || kind == SettingKind::Label || value.contains(u'«') || value.contains(u'@'))
         return false;
     const Redaction redaction;
     return Wording::plain(redaction.text(exportedSetting(key, value, redaction)), 200) == value;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/StoredReadings.h"
 
+#include "base/MattermostSettings.h"
 #include "diagnosis/SettingChanges.h"
 #include "history/CborMap.h"
 #include "history/recording/PackedContent.h"
@@ -28,19 +29,32 @@ class SettingsWriter
 public:
     QCborMap written(const ConfigFact &config)
     {
-        QCborArray rows;
+        QCborArray rows, unreadable = QCborArray::fromStringList(config.unreadable);
         for (const auto &[key, digest] : config.digests.asKeyValueRange()) {
-            QCborArray &row = m_rows[{key, digest}];
-            if (row.isEmpty()) {
-                const std::optional<QString> value = quotableSetting(config, key);
-                row = value ? QCborArray{key, digest, *value} : QCborArray{key, digest.left(2)};
-            }
-            rows.append(row);
+            auto row = m_rows.find({key, digest});
+            if (row == m_rows.end())
+                row = m_rows.insert({key, digest}, rowOf(config, key));
+            if (row->isEmpty())
+                unreadable.append(key);
+            else
+                rows.append(*row);
         }
-        return {{u"rows"_s, rows}, {u"unreadable"_s, QCborArray::fromStringList(config.unreadable)}};
+        return {{u"rows"_s, rows}, {u"unreadable"_s, unreadable}};
     }
 
 private:
+    /// Empty for a secret so short that two bytes of its digest would help to guess it.
+    static QCborArray rowOf(const ConfigFact &config, const QString &key)
+    {
+        constexpr qsizetype ShortestSecret = 12;
+        if (const std::optional<QString> value = quotableSetting(config, key))
+            return {key, config.digests[key], *value};
+        const qsizetype size = config.values[key].size();
+        if (size > 0 && size < ShortestSecret && kindOfSetting(key) == SettingKind::Secret)
+            return {};
+        return {key, config.digests[key].left(2)};
+    }
+
     QHash<std::pair<QString, QByteArray>, QCborArray> m_rows;
 };
 

@@ -6,7 +6,7 @@
 
 /// The last readings of a cluster's nodes in its history, so that the next watch finds what has changed meanwhile.
 /// Of a Mattermost setting that may be secret or personal, two bytes of its digest are stored: enough to notice a
-/// change, and too few to tell the value. Of such a setting in a file, only the name is stored.
+/// change, and too few to tell the value. Of a short secret, and of such a setting in a file, only the name is stored.
 namespace rollcall::storedreadings {
 
 QByteArray encoded(const LastReadings &readings);

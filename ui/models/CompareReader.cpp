@@ -122,9 +122,9 @@ void CompareReader::readEvents(const ClusterState &state)
             unread.nodes << node->settings.name;
     }
     const bool isLive = !m_clusters.isRecorded();
-    const auto compare = [unread, isLive, canUndo = m_subject.canUndo,
+    const auto compare = [unread, isLive, undoable = m_subject.canUndo ? stateOf(m_subject.cluster) : nullptr,
                           today = state.utc.toLocalTime().date()](const std::vector<HistoryEvent> &events) {
-        CompareSheet sheet = TimeComparison::of(events, today, canUndo);
+        CompareSheet sheet = TimeComparison::of(events, today, undoable.get());
         if (isLive && !unread.nodes.isEmpty())
             sheet.gaps.prepend(CompareWords::gap(unread));
         return sheet;

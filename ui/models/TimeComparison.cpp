@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-TextGrid::Row TimeComparison::headingOf(const ChangeEntry &entry, const QDate &today, bool canUndo)
+TextGrid::Row TimeComparison::headingOf(const ChangeEntry &entry, const QDate &today, const ClusterState *undoable)
 {
     const auto moment = [&today](qint64 at) { return words::moment(QDateTime::fromMSecsSinceEpoch(at), today); };
     const QString when =
@@ -18,7 +18,8 @@ TextGrid::Row TimeComparison::headingOf(const ChangeEntry &entry, const QDate &t
             ? tr("Between %1 and %2, while nothing was watching").arg(moment(entry.notBefore), moment(entry.at))
             : tr("Between %1 and %2").arg(moment(entry.notBefore), moment(entry.at));
     TextGrid::Row row{.cells = {{when}, {}, {}, {}}, .spans = 3, .isHeading = true};
-    if (const QStringList settings = wantedsettings::undoing(entry); canUndo && !settings.isEmpty())
+    if (const QStringList settings = undoable ? wantedsettings::undoing(entry, *undoable) : QStringList();
+        !settings.isEmpty())
         row.cells.back() = {.text = tr("Undo…"), .link = UndoLink + wantedsettings::line(settings)};
     return row;
 }
@@ -45,7 +46,8 @@ TextGrid::Row TimeComparison::rowOf(const ChangeEntry::Row &change)
             .severity = Severity::Info};
 }
 
-CompareSheet TimeComparison::of(const std::vector<HistoryEvent> &events, const QDate &today, bool canUndo)
+CompareSheet TimeComparison::of(const std::vector<HistoryEvent> &events, const QDate &today,
+                                const ClusterState *undoable)
 {
     constexpr std::size_t Most = 1000;
     CompareSheet sheet;
@@ -63,7 +65,7 @@ CompareSheet TimeComparison::of(const std::vector<HistoryEvent> &events, const Q
             rows.push_back(std::move(row));
         };
         const auto addLine = [&add](const TextGrid::Cell &cell) { add({.cells = {cell, {}, {}, {}}, .spans = 4}); };
-        add(headingOf(entry, today, canUndo));
+        add(headingOf(entry, today, undoable));
         for (const ChangeEntry::Row &change : entry.rows)
             add(rowOf(change));
         if (entry.moreSettings > 0)

@@ -17,11 +17,11 @@ public:
     /// began.
     static constexpr QLatin1StringView UndoLink{"undo "}, IncidentLink{"incident "};
 
-    /// `events`: oldest first.
-    static CompareSheet of(const std::vector<HistoryEvent> &events, const QDate &today, bool canUndo);
+    /// `events`: oldest first. `undoable`: null if there is no guide for the cluster.
+    static CompareSheet of(const std::vector<HistoryEvent> &events, const QDate &today, const ClusterState *undoable);
 
 private:
-    static TextGrid::Row headingOf(const ChangeEntry &entry, const QDate &today, bool canUndo);
+    static TextGrid::Row headingOf(const ChangeEntry &entry, const QDate &today, const ClusterState *undoable);
     static TextGrid::Row rowOf(const ChangeEntry::Row &change);
 };
 

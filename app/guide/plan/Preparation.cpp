@@ -18,6 +18,7 @@
 #include "guide/plan/TrialWording.h"
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/FirstStart.h"
+#include "guide/procedure/WantedSettings.h"
 #include "health/state/Balancer.h"
 #include "health/state/RestartRisk.h"
 #include "health/state/Workload.h"
@@ -136,6 +137,7 @@ Result<void> completeStage(ProcedureRequest &stage, const ClusterState &state)
         return chooseConfigSource(stage, state);
     } else if (stage.kind().isReconfiguration()) {
         keepOwnSettings(stage, state);
+        return wantedsettings::check(stage, state);
     }
     return {};
 }

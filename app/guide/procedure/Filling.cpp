@@ -98,8 +98,6 @@ private:
                                                   : need == "node"_L1 ? u"which node it is about has to be said"_s
                                                                       : u"a version is missing or is none"_s);
         }
-        if (Result<void> wanted = wantedsettings::check(m_request); !wanted)
-            return wanted;
         // A rollback does not run the command, and must stay possible whatever its journal holds.
         return m_request.undo.isEmpty() ? checkOwnCommand(m_request.values.value(u"command"_s)) : Result<void>();
     }

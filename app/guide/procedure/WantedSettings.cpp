@@ -4,7 +4,6 @@
 
 #include "diagnosis/SettingChanges.h"
 #include "health/ConfigDifference.h"
-#include "redaction/Redaction.h"
 
 #include <QRegularExpression>
 
@@ -17,11 +16,39 @@ namespace {
 constexpr auto WantedPrefix = "wanted:"_L1;
 constexpr qsizetype MostWanted = 20;
 
-bool mayBeWanted(const QString &key, const QString &value)
+/// In English; empty if it may be wanted.
+QString faultOfWanted(const QString &typed, const QString &value, const ClusterState &state)
 {
-    static const QRegularExpression Number(uR"(\A-?\d{1,18}(\.\d{1,6})?\z)"_s);
-    const bool isNumber = value.contains(Number) && !Redaction::namesSecret(key.section(u'.', -1));
-    return isQuotableSetting(key, value, isNumber || value == u"true" || value == u"false");
+    static const QRegularExpression Number(uR"(\A-?(0|[1-9]\d{0,14})\z)"_s);
+    const auto read = std::ranges::find_if(state.targets, [](const auto &each) { return bool(each->facts.config); });
+    if (read == state.targets.end())
+        return u"the settings could not be read"_s;
+    const ConfigFact &config = (*read)->facts.config->value;
+    const QString key =
+        config.digests.keys()
+            .filter(QRegularExpression(QRegularExpression::anchoredPattern(QRegularExpression::escape(typed)),
+                                       QRegularExpression::CaseInsensitiveOption))
+            .value(0);
+    if (key.isEmpty() || config.unreadable.contains(key))
+        return u"Rollcall sees no such setting"_s;
+    const auto isSwitch = [](const QString &text) { return text == u"true" || text == u"false"; };
+    const bool isNoText = isLiteral(config, key);
+    if (isNoText && isSwitch(config.values[key]) && !isSwitch(value))
+        return u"it is either true or false"_s;
+    if (isNoText && !isSwitch(config.values[key]) && !(config.values[key].contains(Number) && value.contains(Number)))
+        return u"only texts, whole numbers, true and false can be named, and each must fit its setting"_s;
+    return isQuotableSetting(key, value, isNoText) ? QString() : u"the value may be secret or personal"_s;
+}
+
+/// Whether every node had the old value, or has it now.
+bool wasOfAllNodes(const ChangeEntry::Row &row, const ClusterState &state)
+{
+    return std::ranges::all_of(state.targets, [&row](const TargetStatePtr &node) {
+        const bool isOther = node->settings.isNode() && node->settings.product == u"mattermost" &&
+                             !row.nodes.contains(node->settings.seriesName());
+        return !isOther ||
+               (node->facts.config && node->facts.config->value.values.value(row.key) == row.before.toString());
+    });
 }
 
 } // namespace
@@ -51,15 +78,15 @@ QMap<QString, QString> of(const ProcedureRequest &request)
     return wanted;
 }
 
-Result<void> check(const ProcedureRequest &request)
+Result<void> check(const ProcedureRequest &request, const ClusterState &state)
 {
     const QMap<QString, QString> wanted = of(request);
     if (wanted.size() > MostWanted)
         return Error{u"procedure.value"_s, u"at most %1 settings can be named with their values"_s.arg(MostWanted)};
     for (const auto &[key, value] : wanted.asKeyValueRange()) {
-        if (!mayBeWanted(key, value))
-            return Error{u"procedure.value"_s, u"name %1 without its value, which may be secret or personal, and enter "
-                                               u"that when you edit the configuration"_s.arg(Wording::plain(key, 200))};
+        if (const QString fault = faultOfWanted(key, value, state); !fault.isEmpty())
+            return Error{u"procedure.value"_s, u"%1: %2; correct it, or name the setting without a value"_s.arg(
+                                                   Wording::plain(key, 200), fault)};
     }
     return {};
 }
@@ -86,19 +113,20 @@ QJsonValue shown(const ProcedureRequest &request)
     return all.toJson();
 }
 
-QStringList undoing(const ChangeEntry &entry)
+QStringList undoing(const ChangeEntry &entry, const ClusterState &state)
 {
     QMap<QString, std::optional<QString>> old;
     for (const ChangeEntry::Row &row : entry.rows) {
         if (row.kind != ChangeEntry::Row::Kind::Setting || !row.file.isEmpty())
             continue;
         // One value for all nodes would be wrong where each had its own.
-        const bool isForAll = row.before.isString() && !old.contains(row.key) && !isOwnByNature(row.key);
+        const bool isForAll =
+            row.before.isString() && !old.contains(row.key) && !isOwnByNature(row.key) && wasOfAllNodes(row, state);
         old[row.key] = isForAll ? std::optional(row.before.toString()) : std::nullopt;
     }
     QStringList words;
     for (const auto &[key, value] : old.asKeyValueRange()) {
-        const bool isFilled = value && words.size() < MostWanted && mayBeWanted(key, *value);
+        const bool isFilled = value && words.size() < MostWanted && faultOfWanted(key, *value, state).isEmpty();
         words.append(isFilled ? QString(key + u'=' + *value) : key);
     }
     return words;

@@ -4,6 +4,7 @@
 
 #include "diagnosis/ChangeHistory.h"
 #include "guide/procedure/Procedure.h"
+#include "health/state/ClusterState.h"
 
 /// The values that a change of the configuration is to end with. Each setting is named by a word: `KEY`, or
 /// `KEY=VALUE` if its new value is known.
@@ -13,13 +14,15 @@ namespace rollcall::wantedsettings {
 void put(ProcedureRequest &request, const QStringList &words);
 /// By key. Empty for every other procedure, and for a rollback.
 QMap<QString, QString> of(const ProcedureRequest &request);
-/// `procedure.value` for a value that may be secret or personal: plans, journals and alerts show them.
-Result<void> check(const ProcedureRequest &request);
+/// `procedure.value` for a value that the nodes could never show, or that may be secret or personal: plans, journals
+/// and alerts have them.
+Result<void> check(const ProcedureRequest &request, const ClusterState &state);
 /// The keys, with their values in full, for a GuideText.
 QJsonValue shown(const ProcedureRequest &request);
 
-/// The words that undo the entry's changes of Mattermost's settings; empty if it has none.
-QStringList undoing(const ChangeEntry &entry);
+/// The words that undo the entry's changes of Mattermost's settings; empty if it has none. The guide changes all
+/// nodes, so an old value is only named if the other nodes have it.
+QStringList undoing(const ChangeEntry &entry, const ClusterState &state);
 
 /// As one line that people can edit: with commas between the words, and quotes around values that need them.
 QString line(const QStringList &words);

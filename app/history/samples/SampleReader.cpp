@@ -76,8 +76,8 @@ std::vector<HistoryEvent> SampleReader::eventsOf(qint64 from, qint64 to)
 {
     std::vector<HistoryEvent> events;
     std::unique_ptr<QSqlQuery> rows;
-    if (!m_tables.run("SELECT at, kind, target, facts FROM event WHERE at >= ? AND at <= ? ORDER BY at, id", {from, to},
-                      &rows))
+    if (!m_tables.run("SELECT at, kind, target, facts FROM event WHERE at >= ? AND at <= ? ORDER BY at, id",
+                      {from, std::min(to, std::numeric_limits<qint64>::max() - 1)}, &rows))
         return events;
     while (m_tables.next(*rows)) {
         const int kind = rows->value(1).toInt();

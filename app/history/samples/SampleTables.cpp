@@ -16,6 +16,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Former names are events beyond the end of time, where no reader looks. Another table would make it another format.
+constexpr qint64 AtOfRenames = std::numeric_limits<qint64>::max();
+
 qint64 newestOf(const std::vector<TailSample> &batch)
 {
     qint64 newest = std::numeric_limits<qint64>::min();
@@ -131,13 +134,11 @@ bool SampleTables::load()
         m_series[id].key = key;
         m_targets[key.target].series.push_back(id);
     }
-    // The first rename makes the table, so that earlier releases can still write the file.
-    if (number("SELECT count(*) FROM sqlite_master WHERE name = 'renamed'", {}) > 0) {
-        if (!run("SELECT former, name FROM renamed", {}, &rows))
-            return false;
-        while (next(*rows))
-            m_presentNames.insert(rows->value(0).toString(), rows->value(1).toString());
-    }
+    if (!run("SELECT facts, target FROM event WHERE at = ? ORDER BY id", {AtOfRenames}, &rows))
+        return false;
+    while (next(*rows))
+        m_presentNames.insert(QJsonDocument::fromJson(rows->value(0).toByteArray())[u"former"].toString(),
+                              rows->value(1).toString());
     if (!run("SELECT target, until FROM rolled", {}, &rows))
         return false;
     while (next(*rows))
@@ -168,11 +169,10 @@ bool SampleTables::rename(const QString &former, const QString &name)
 {
     if (hasSeries(name) || !begin())
         return false;
-    bool isGood = run("CREATE TABLE IF NOT EXISTS renamed(former TEXT PRIMARY KEY, name TEXT NOT NULL) WITHOUT ROWID");
+    bool isGood = writeEvent({AtOfRenames, HistoryEvent::Kind::WatchStarted, name, {{u"former"_s, former}}});
     for (const char *statement :
          {"UPDATE series SET target = ? WHERE target = ?", "UPDATE tail SET target = ? WHERE target = ?",
-          "UPDATE OR REPLACE rolled SET target = ? WHERE target = ?", "UPDATE event SET target = ? WHERE target = ?",
-          "UPDATE renamed SET name = ? WHERE name = ?", "INSERT OR REPLACE INTO renamed(name, former) VALUES (?, ?)"})
+          "UPDATE OR REPLACE rolled SET target = ? WHERE target = ?", "UPDATE event SET target = ? WHERE target = ?"})
         isGood = isGood && run(statement, {name, former});
     return finish(isGood) && load();
 }

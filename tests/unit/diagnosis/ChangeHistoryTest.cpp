@@ -68,6 +68,12 @@ TEST(ChangeHistory, OnlyADatedChangeIsFollowedByAnIncident)
     EXPECT_TRUE(changeText(events[1], u"a"_s, Wording()).endsWith(u"it may be up to 3 days older)"));
 }
 
+TEST(ChangeHistory, HasNoMailAddress)
+{
+    EXPECT_FALSE(isQuotableSetting(u"EmailSettings.FeedbackEmail"_s, u"alice@example.com"_s, false));
+    EXPECT_TRUE(isQuotableSetting(u"EmailSettings.SMTPServer"_s, u"mail.example.com"_s, false));
+}
+
 TEST(ChangeHistory, ALineOfAFileThatComesOrGoesIsAChange)
 {
     const auto gitLab = [](const QJsonObject &values, const QList<int> &unclear = {}) {

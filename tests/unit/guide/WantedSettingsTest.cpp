@@ -3,6 +3,7 @@
 #include "guide/procedure/WantedSettings.h"
 #include "support/PrintTo.h"
 
+#include <QCryptographicHash>
 #include <gtest/gtest.h>
 
 namespace rollcall {
@@ -17,6 +18,30 @@ ProcedureRequest changeOfWords(const QStringList &words)
     return request;
 }
 
+/// Two nodes with the same settings.
+ClusterState siteOfTwo()
+{
+    const QMap<QString, QString> written{{u"FileSettings.MaxFileSize"_s, u"1"_s},
+                                         {u"ServiceSettings.EnableDeveloper"_s, u"false"_s},
+                                         {u"ServiceSettings.ListenAddress"_s, u"\":8065\""_s},
+                                         {u"ServiceSettings.SiteURL"_s, u"\"\""_s},
+                                         {u"EmailSettings.SMTPUsername"_s, u"\"\""_s}};
+    ConfigFact config;
+    for (const auto &[key, json] : written.asKeyValueRange()) {
+        config.digests[key] = QCryptographicHash::hash(u"[%1]"_s.arg(json).toUtf8(), QCryptographicHash::Sha256);
+        config.values[key] = QString(json).remove(u'"');
+    }
+    ClusterState state;
+    for (const QString &name : {u"a"_s, u"b"_s}) {
+        const auto node = std::make_shared<TargetState>();
+        node->settings.name = name;
+        node->settings.product = u"mattermost"_s;
+        node->facts.config = Known<ConfigFact>{.value = config};
+        state.targets.push_back(node);
+    }
+    return state;
+}
+
 TEST(WantedSettings, SurviveTheFormsLine)
 {
     const QStringList words{u"A.Empty="_s, u"A.Plain"_s, u"A.Text=say \"a=b\", twice;  "_s, u"A.Number=5"_s};
@@ -24,12 +49,15 @@ TEST(WantedSettings, SurviveTheFormsLine)
     EXPECT_EQ(wantedsettings::wordsOf(u" A.B;A.C  A.D = 5"_s), (QStringList{u"A.B"_s, u"A.C"_s, u"A.D=5"_s}));
 }
 
-TEST(WantedSettings, AreRefusedIfTheyMayBeSecret)
+TEST(WantedSettings, AreRefusedIfTheyMayBeSecretOrCouldNeverBeSeen)
 {
-    EXPECT_TRUE(wantedsettings::check(changeOfWords({u"FileSettings.MaxFileSize=104857600"_s})).ok());
-    for (const QString &word : {u"EmailSettings.SMTPPassword=4711"_s, u"SqlSettings.DataSource=postgres://a:4711@b"_s,
-                                u"ServiceSettings.SiteURL=https://me:4711@example.com"_s}) {
-        const Result<void> checked = wantedsettings::check(changeOfWords({word}));
+    const ProcedureRequest good = changeOfWords({u"filesettings.maxfilesize=104857600"_s});
+    EXPECT_TRUE(wantedsettings::check(good, siteOfTwo()).ok());
+    EXPECT_FALSE(wantedsettings::check(good, {}).ok());
+    for (const QString &word : {u"EmailSettings.SMTPUsername=4711"_s, u"ServiceSettings.SiteURL=https://me:4711@a"_s,
+                                u"FileSettings.MaxFileSize=4711M"_s, u"FileSettings.MaxFileSiz=4711"_s,
+                                u"ServiceSettings.EnableDeveloper=4711"_s, u"ClusterSettings.ClusterName=4711"_s}) {
+        const Result<void> checked = wantedsettings::check(changeOfWords({word}), siteOfTwo());
         ASSERT_FALSE(checked.ok()) << word.toStdString();
         EXPECT_FALSE(checked.error().message.contains(u"4711"));
     }
@@ -47,14 +75,22 @@ TEST(WantedSettings, AreShownWholeHoweverMany)
 TEST(WantedSettings, UndoOnlyWithValuesThatAreWholeAndRightForAllNodes)
 {
     using enum ChangeEntry::Row::Kind;
-    const ChangeEntry entry{.rows = {{Version, {}, u"1"_s, u"2"_s},
-                                     {Setting, u"FileSettings.MaxFileSize"_s, u"100"_s, u"1"_s},
-                                     {Setting, u"EmailSettings.SMTPPassword"_s, QJsonValue::Undefined},
-                                     {Setting, u"ServiceSettings.ListenAddress"_s, u"10.0.0.2:8065"_s, u":8065"_s},
-                                     {Setting, u"puma.workers"_s, u"2"_s, u"4"_s, u"gitlab.rb"_s}}};
-    EXPECT_EQ(wantedsettings::undoing(entry),
-              (QStringList{u"EmailSettings.SMTPPassword"_s, u"FileSettings.MaxFileSize=100"_s,
+    const QStringList both{u"a"_s, u"b"_s};
+    const ChangeEntry entry{
+        .rows = {{Version, {}, u"1"_s, u"2"_s},
+                 {Setting, u"FileSettings.MaxFileSize"_s, u"100"_s, u"1"_s, {}, both},
+                 {Setting, u"EmailSettings.SMTPUsername"_s, QJsonValue::Undefined, {}, {}, both},
+                 {Setting, u"ServiceSettings.ListenAddress"_s, u"10.0.0.2:8065"_s, u":8065"_s, {}, both},
+                 {Setting, u"puma.workers"_s, u"2"_s, u"4"_s, u"gitlab.rb"_s, both}}};
+    EXPECT_EQ(wantedsettings::undoing(entry, siteOfTwo()),
+              (QStringList{u"EmailSettings.SMTPUsername"_s, u"FileSettings.MaxFileSize=100"_s,
                            u"ServiceSettings.ListenAddress"_s}));
+    const auto undoingOfOne = [](const QString &before) {
+        const QString key = u"ServiceSettings.EnableDeveloper"_s;
+        return wantedsettings::undoing({.rows = {{Setting, key, before, {}, {}, {u"b"_s}}}}, siteOfTwo()).at(0);
+    };
+    EXPECT_EQ(undoingOfOne(u"false"_s), u"ServiceSettings.EnableDeveloper=false"_s);
+    EXPECT_EQ(undoingOfOne(u"true"_s), u"ServiceSettings.EnableDeveloper"_s) << "only that node had it";
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
+#include "history/StoredHistory.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/samples/ObservationSamples.h"
 #include "probe/ProbeSpec.h"
@@ -160,6 +161,9 @@ TEST_F(ClusterHistoryTest, ARenamedNodeKeepsItsPast)
     for (const HistoryEvent &event : answer.events)
         EXPECT_EQ(event.target, event.kind == HistoryEvent::Kind::VersionChange ? u"while-closed"_s : QString());
     EXPECT_EQ(read(u"app1"_s).lines.at(0).points.size(), 4U) << "for the charts of closed incidents";
+    const Result<std::vector<HistoryEvent>> stored = storedhistory::events(history->folder());
+    ASSERT_TRUE(stored.ok()) << stored.error().message.toStdString();
+    EXPECT_EQ(stored.value(), answer.events);
 
     file.nodes[0].url.setPort(8066);
     watchAs(u"another"_s, u"11.7.9"_s);

@@ -25,7 +25,7 @@ ConfigFact mailSettings(const QString &server, const QString &password)
 
 TEST(StoredReadings, ShowThatASecretChangedWithoutHoldingIt)
 {
-    const ConfigFact before = mailSettings(u"smtp.example.com"_s, u"sesame"_s);
+    const ConfigFact before = mailSettings(u"smtp.example.com"_s, u"open sesame, please"_s);
     const QByteArray bytes = storedreadings::encoded({{u"app1"_s, {.settings = {before, 1000}}}});
     EXPECT_FALSE(bytes.contains("sesame"));
     EXPECT_FALSE(bytes.contains(before.digests[u"EmailSettings.SMTPPassword"_s].left(3)));
@@ -40,6 +40,16 @@ TEST(StoredReadings, ShowThatASecretChangedWithoutHoldingIt)
     EXPECT_EQ(facts[u"values"],
               (QJsonObject{{u"EmailSettings.SMTPServer"_s, QJsonArray{u"smtp.example.com"_s, u"mail.example.com"_s}}}));
     EXPECT_EQ(storedreadings::encoded({{u"app1"_s, read}}), bytes) << "a watch that could not read them loses nothing";
+}
+
+TEST(StoredReadings, HoldNothingOfAShortSecret)
+{
+    const auto storedWith = [](const QString &pin) {
+        return storedreadings::encoded({{u"a"_s, {.settings = {mailSettings(u"smtp.example.com"_s, pin), 1}}}});
+    };
+    EXPECT_EQ(storedWith(u"4711"_s), storedWith(u"0815"_s));
+    const ConfigFact stored = storedreadings::decoded(storedWith(u"4711"_s)).at(u"a"_s).settings.value;
+    EXPECT_TRUE(SettingChanges::between(stored, mailSettings(u"smtp.example.com"_s, u"4711"_s)).facts.isEmpty());
 }
 
 TEST(StoredReadings, TakeNoNewMarkInAFileForAChange)
