@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/WantedSettings.h"
 
+#include "cluster/ProductProfile.h"
 #include "diagnosis/SettingChanges.h"
 #include "health/ConfigDifference.h"
 
@@ -44,7 +45,7 @@ QString faultOfWanted(const QString &typed, const QString &value, const ClusterS
 bool wasOfAllNodes(const ChangeEntry::Row &row, const ClusterState &state)
 {
     return std::ranges::all_of(state.targets, [&row](const TargetStatePtr &node) {
-        const bool isOther = node->settings.isNode() && node->settings.product == u"mattermost" &&
+        const bool isOther = node->settings.isNode() && profileOf(node->settings.product).hasSettingsAudit &&
                              !row.nodes.contains(node->settings.seriesName());
         return !isOther ||
                (node->facts.config && node->facts.config->value.values.value(row.key) == row.before.toString());

@@ -71,9 +71,7 @@ TEST_F(ReportCommand, AnOutageReachesTheStatusPageAndTheSummary)
     DemoProgram demo;
     const QString file = demo.file();
     Program watch({u"watch"_s, file, u"--trust"_s, u"--page"_s, output}, {u"XDG_DATA_HOME="_s + folder.path()});
-    const auto shows = [this](const char *text) {
-        return waitUntil([&] { return written().contains(text); });
-    };
+    const auto shows = [this](const char *text) { return waitUntil([&] { return written().contains(text); }); };
     ASSERT_TRUE(shows("The service is working")) << watch.errors.toStdString();
     for (const char *node : {"node1", "node2", "node3"})
         demo.say("fault node-crash:"_ba + node);
