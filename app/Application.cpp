@@ -194,11 +194,8 @@ void Application::Private::openDemo(const QString &product, const QString &relea
         return;
     demoProduct = product;
     const bool isCompose = product == ComposeDemo; // it is there to rehearse the way to version 11
-    demoRelease = !release.isEmpty() ? release
-                  : isCompose        ? DemoCluster::releases().first()
-                                     : DemoCluster::supportedRelease();
-    demo = std::make_unique<DemoCluster>(
-        DemoCluster::Options{.product = product, .version = demoRelease, .isRealistic = true});
+    demoRelease = !release.isEmpty() ? release : DemoCluster::releases().at(isCompose ? 1 : 0);
+    demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = product, .version = demoRelease});
     // Only those for rehearsals get a process of their own, which outlasts a crash of this program.
     if (product == "mattermost"_L1 || isCompose)
         joinRehearsal(isCompose ? demoRelease : release, true);
@@ -414,10 +411,8 @@ ExtraAction Application::Private::productMenu()
     menu.title = QCoreApplication::translate("Application", "Restart As");
     menu.toolTip =
         QCoreApplication::translate("Application", "Restarts the built-in cluster as another product or version");
-    const QStringList releases{DemoCluster::supportedRelease(), DemoCluster::releases().first(),
-                               DemoCluster::releases().last()};
     for (const QString &product : DemoCluster::products()) {
-        for (const QString &release : product == u"mattermost" ? releases : QStringList{QString()}) {
+        for (const QString &release : product == u"mattermost" ? DemoCluster::releases() : QStringList{QString()}) {
             ExtraAction action;
             action.title = QString(names.value(product, words::product(product)) + u' ' + release).trimmed();
             // After the menu has closed: it belongs to the cluster that goes.

@@ -145,7 +145,7 @@ constexpr std::array Commands{
             "  backup                  copy the database, configuration, uploads and plugins, on the host\n"
             "  restore BACKUP          go back to that folder or dump, and keep what it replaces\n"
             "  clean-up [ITEM...]      list what procedures have kept, or delete these items\n"
-            "  config-change KEY...    change these settings; KEY=VALUE also proves the new value\n"
+            "  config-change KEY...    change these settings; KEY=VALUE sets one without an editor\n"
             "  config-repair NAME      give this node the configuration of its peers\n"
             "  add-node NAME=URL       add a node\n"
             "  remove-node NAME        remove a node\n"

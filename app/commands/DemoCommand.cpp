@@ -23,9 +23,6 @@ DemoCluster::Options optionsOf(const Invocation &invocation, const DemoWish &wis
 {
     DemoCluster::Options options{
         .product = invocation.product, .nodes = wish.nodes, .gossip = invocation.gossip, .canary = wish.canary};
-    options.isRealistic = wish.isRealistic;
-    if (wish.isRealistic)
-        options.version = DemoCluster::supportedRelease();
     if (!invocation.release.isEmpty())
         options.version = invocation.release;
     options.logBytes = wish.logBytes;
@@ -42,7 +39,6 @@ OptionRows DemoCommand::options()
         {"gossip"_L1, "MODE"_L1, "gossip format: plain, compressed (default), encrypted or off"_L1},
         {"release"_L1, "VERSION"_L1, "the Mattermost version to simulate"_L1},
         {"canary"_L1, {}, "turn on the canary, which posts test messages (Mattermost only)"_L1},
-        {"realistic"_L1, {}, "simulate a real site's traffic on a supported version, as the window does"_L1},
         {"log-size"_L1, "BYTES"_L1, "minimum size of each node's log, such as 4M (Mattermost only)"_L1},
         {"fault"_L1, "NAME[:NODE]"_L1, "start with this fault (repeatable)"_L1},
         {"linger"_L1, "DURATION"_L1, "let the guide rehearse on this cluster; exit once unused for this long"_L1},
@@ -90,9 +86,6 @@ Result<CommandMaker> DemoCommand::readArguments(CommandArguments &arguments)
     wish.canary = arguments.isSet(u"canary"_s);
     if (wish.canary && !DemoCluster::hasMattermost(arguments.invocation().product))
         return usageError(u"--canary needs --product mattermost or mixed"_s);
-    wish.isRealistic = arguments.isSet(u"realistic"_s);
-    if (wish.isRealistic && !DemoCluster::hasMattermost(arguments.invocation().product))
-        return usageError(u"--realistic needs --product mattermost or mixed"_s);
     if (arguments.isSet(u"log-size"_s)) {
         const std::optional<qint64> size = parseSize(arguments.value(u"log-size"_s));
         if (!size || *size > 100'000'000)

@@ -18,7 +18,6 @@ struct DemoWish
 {
     std::optional<int> nodes; ///< absent: the product's default
     bool canary = false;
-    bool isRealistic = false;
     qint64 logBytes = 0;                ///< at least so long is the log of each Mattermost node
     std::optional<Milliseconds> linger; ///< how long it waits for somebody; absent: nobody else can take part
 };

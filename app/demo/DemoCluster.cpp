@@ -27,8 +27,7 @@ using demo::Stage;
 namespace {
 
 const QString ProxyName = u"proxy"_s;
-/// Extended releases and, last, the one of the recordings.
-constexpr std::array Releases{"10.11.15"_L1, "11.7.9"_L1, "5.35.4"_L1};
+constexpr std::array Releases{"11.7.8"_L1, "10.11.15"_L1, "5.35.4"_L1};
 /// In the order of GossipMode.
 constexpr std::array GossipModes{"plain"_L1, "compressed"_L1, "encrypted"_L1, "off"_L1};
 
@@ -86,8 +85,7 @@ struct DemoCluster::Private
         if (!product)
             return;
         stage.logBytes = wanted.logBytes;
-        stage.hasUsers = wanted.hasUsers;
-        stage.isRealistic = wanted.isRealistic;
+        stage.load = wanted.load;
         rows = product->faults();
         scenery = product->make(stage, std::clamp(wanted.nodes.value_or(product->usualNodes), 1, MaxNodes));
     }
@@ -222,8 +220,7 @@ QByteArray DemoCluster::clusterFile() const
     members.insert(members.end(), {{"interval", "\"5s\""}, {"timeout", "\"3s\""}, {"retryAfter", "\"2s\""}});
     // A quarter of an hour away from where a leak begins.
     if (isMattermost)
-        members.emplace_back("rules", d->stage.isRealistic ? R"({ "goroutineThreshold": 25000 })"
-                                                           : R"({ "goroutineThreshold": 2000 })");
+        members.emplace_back("rules", R"({ "goroutineThreshold": 25000 })");
     for (const auto &own : part.shared) {
         const auto usual = std::find_if(members.begin(), members.end(),
                                         [&own](const auto &member) { return member.first == own.first; });
@@ -256,11 +253,6 @@ QStringList DemoCluster::products()
 QStringList DemoCluster::releases()
 {
     return {Releases.begin(), Releases.end()};
-}
-
-QString DemoCluster::supportedRelease()
-{
-    return u"11.7.8"_s; // before 11.7.9, which scripts upgrade to, also on a cluster that a window has started
 }
 
 bool DemoCluster::isRelease(const QString &version)

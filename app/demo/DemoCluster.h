@@ -28,11 +28,9 @@ public:
     using NodeTask = demo::NodeTask;
     using NodeState = demo::NodeState;
 
-    /// The versions of Mattermost to choose from: the usual one, which is a current extended release, first; the
-    /// recorded one last. Others of the same minor versions are accepted, too.
+    /// The versions of Mattermost to choose from: first the usual one, which has support and patches to upgrade to;
+    /// then the extended release before it; last the recorded one. Others of the same minor versions are accepted, too.
     static QStringList releases();
-    /// One that still has support, and patches to upgrade to.
-    static QString supportedRelease();
     static bool isRelease(const QString &version);
 
     struct Options
@@ -43,11 +41,8 @@ public:
         QString gossip = QStringLiteral("compressed");  ///< one of gossipModes(): of Mattermost's gossip ports
         bool canary = false;                            ///< whether its cluster file has one (Mattermost only)
         qint64 logBytes = 0;                            ///< at least so long is the log of each Mattermost node
-        bool hasUsers = true;                           ///< false: Mattermost counts only the requests that really come
-        /// Mattermost has the connections and the mix of requests of a real site. The usual mix makes every activity so
-        /// busy that a single check can judge it.
-        bool isRealistic = false;
-        unsigned seed = 1;      ///< of everything that moves
+        double load = 1;   ///< multiplies the requests of Mattermost's users; 0: it counts only those that really come
+        unsigned seed = 1; ///< of everything that moves
         Clock *clock = nullptr; ///< what its moves, delays and dates go by; null: the real one
     };
 

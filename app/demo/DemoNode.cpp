@@ -90,9 +90,11 @@ QByteArray DemoNode::statusRow() const
     const QByteArray port = m_life.release().isRecorded()
                                 ? QByteArray()
                                 : QByteArray(':' + QByteArray::number(m_world.gossip ? gossipPort() : 8074));
+    // By default a node calls itself by its address. The recorded cluster has UseIPAddress off.
+    const QByteArray listedName = m_life.release().isRecorded() ? hostname() : clusterAddress().toString().toLatin1();
     return "{\"id\":\"" + m_clusterId + "\",\"version\":\"" + version() + schema + "\",\"config_hash\":\"" +
            m_config.configHash() + "\",\"ipaddress\":\"" + clusterAddress().toString().toLatin1() + port +
-           "\",\"hostname\":\"" + hostname() + "\"}";
+           "\",\"hostname\":\"" + listedName + "\"}";
 }
 
 QByteArray DemoNode::versionId() const

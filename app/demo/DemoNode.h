@@ -73,7 +73,6 @@ public:
     bool has(Trouble trouble) const { return m_troubles.contains(trouble); }
     /// Also one that sleeps until the node runs another version.
     bool isGiven(Trouble trouble) const { return has(trouble) || m_ofNewVersion.contains(trouble); }
-    bool isRealistic() const { return m_world.isRealistic; }
     bool lacksLicence() const { return m_world.isFree || has(Trouble::LicenceMissing); }
     bool lacksDatabase() const { return has(Trouble::DatabaseUnhealthy) || has(Trouble::PrimaryDown); }
     void add(Trouble trouble);

@@ -156,8 +156,7 @@ public:
                   .schema = Schema(stage.mattermost),
                   .nodeChanged = [&stage] { stage.nodeChanged(); },
                   .logBytes = stage.logBytes,
-                  .isFree = isFree,
-                  .isRealistic = stage.isRealistic && !isFree},
+                  .isFree = isFree},
           m_proxy(stage.clock),
           m_isInCompose(isInCompose)
     {
@@ -165,7 +164,7 @@ public:
         for (int i = 0; i < nodes; ++i) {
             stage.takeAddress(); // the one that the node makes of its index: in a mixed cluster these come first
             m_world.nodes.push_back(std::make_unique<DemoNode>(m_world, i));
-            m_world.nodes.back()->traffic().setSimulatesUsers(stage.hasUsers && !isFree);
+            m_world.nodes.back()->traffic().setLoad(isFree ? 0 : stage.load);
             backends.push_back(m_world.nodes.back().get());
         }
         m_proxy.setBackends(std::move(backends));

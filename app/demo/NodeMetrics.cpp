@@ -30,10 +30,10 @@ QByteArray family(const QByteArray &name, const QByteArray &help, const QByteArr
     return "# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n" + name + " " + goNumber(value) + "\n";
 }
 
-/// Multiplies its connections and goroutines.
-double crowdOf(const DemoNode &node)
+/// Multiplies its connections and goroutines. A free server has few users.
+double crowdOf(const SharedState &world)
 {
-    return node.isRealistic() ? 13 : 1;
+    return world.isFree ? 1 : 13;
 }
 
 } // namespace
@@ -43,7 +43,7 @@ double NodeMetrics::websockets() const
     // Clients come back within a minute of its start; out of the rotation those that are there stay.
     const double served = m_node.life().timeInRotation();
     const double arrived = std::min(1.0, served / 60);
-    return std::round(arrived * crowdOf(m_node) *
+    return std::round(arrived * crowdOf(m_world) *
                       (38 + m_node.index() % 3 + 2 * std::sin(2 * std::numbers::pi * served / 900))) +
            static_cast<double>(m_node.messaging().openSockets());
 }
@@ -101,7 +101,7 @@ void NodeMetrics::fillMetrics(HttpAnswer &answer) const
 
 HttpAnswer NodeMetrics::dump(bool isFull) const
 {
-    const int idle = static_cast<int>(60 * crowdOf(m_node));
+    const int idle = static_cast<int>(60 * crowdOf(m_world));
     const int total = static_cast<int>(goroutines());
     const int sockets = static_cast<int>(websockets());
     return goroutineDump(
@@ -114,7 +114,7 @@ double NodeMetrics::goroutines() const
     const double turn = 2 * std::numbers::pi * time;
     const double breath =
         1 + 0.03 * std::sin(turn / 47 + m_node.index()) + 0.015 * std::sin(turn / 11 + 2 * m_node.index());
-    const double crowd = crowdOf(m_node);
+    const double crowd = crowdOf(m_world);
     double count = crowd * (58 + m_node.index() % 5) * breath + 3 * websockets();
     if (m_node.has(Trouble::VersionMismatch) || m_node.has(Trouble::GoroutinesOverThreshold))
         count *= 4.2;

@@ -30,18 +30,17 @@ void NodeTraffic::setProxyForwarding(bool isForwarding)
     m_isProxyForwarding = isForwarding;
 }
 
-void NodeTraffic::setSimulatesUsers(bool simulates)
+void NodeTraffic::setLoad(double load)
 {
-    if (std::exchange(m_simulatesUsers, simulates) != simulates)
-        restart();
+    m_load = load;
+    restart();
 }
 
 double NodeTraffic::takeArrivals()
 {
     // Requests come in waves of five minutes around a steady rate; the integral of that only grows.
     constexpr double Turn = 2 * std::numbers::pi / 300;
-    // Usually so many that the one second between the two readings of a check gives a clear share.
-    const double rate = m_simulatesUsers ? (246 + 8 * (m_node.index() % 4)) * (m_node.isRealistic() ? 0.35 : 1) : 0;
+    const double rate = m_load * (86 + 3 * (m_node.index() % 4));
     const double served = m_node.life().timeInRotation();
     const double before = m_arrived;
     m_arrived = std::max(before, rate * (served + 0.3 / Turn * (1 - std::cos(Turn * served))));
@@ -57,10 +56,9 @@ void NodeTraffic::serve(double arrivals, bool isPast)
         const RequestEffect effect = effectOn(m_node, endpoint.handler, isPast);
         const double usual =
             endpoint.seconds * (1 + 0.1 * std::sin(m_node.life().uptime() / 23 + 100 * endpoint.share));
-        const double part = m_node.isRealistic() ? endpoint.realisticShare : endpoint.share;
         const auto add = [&](int status, double share, double extra) {
             const double requests = m_series[{endpoint.handler, endpoint.method, status}].add(
-                arrivals * part * effect.load * share, usual + extra + delay);
+                arrivals * endpoint.share * effect.load * share, usual + extra + delay);
             countEffects(endpoint.handler, status, requests, isPast);
             if (requests > 0 && !endpoint.storeMethod.isEmpty())
                 countTimers(endpoint, status, requests, effect.timer, extra);

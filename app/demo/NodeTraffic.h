@@ -19,7 +19,8 @@ public:
     /// Counts users' requests up to now. Call it before a fault begins or ends, so that the past stays as it was.
     void catchUp();
     void setProxyForwarding(bool isForwarding);
-    void setSimulatesUsers(bool simulates);
+    /// See DemoCluster::Options. It counts from the start of the process again.
+    void setLoad(double load);
     void countRequest(const HttpQuestion &question);
     /// Requests that users make too count when they end, with their status.
     void countAnswer(const HttpQuestion &question, const HttpAnswer &answer, Milliseconds time);
@@ -52,7 +53,7 @@ private:
     std::map<QByteArray, double> m_counters;                           ///< by name, with labels
     double m_unnamed = 0;                                              ///< real requests whose handler is not known
     double m_arrived = 0;
-    bool m_simulatesUsers = true;
+    double m_load = 1;
     bool m_isProxyForwarding = true;
 };
 

@@ -46,8 +46,7 @@ public:
     TimePoint began;
     Release mattermost;
     GossipMode gossip;
-    bool hasUsers = true;
-    bool isRealistic = false;
+    double load = 1;
     qint64 logBytes = 0;                       ///< at least so long is the log of each Mattermost node
     std::function<void()> nodeChanged = [] {}; ///< told when the state of a node changes by itself
 

@@ -47,10 +47,10 @@ QString QuietUsers::logPath() const
 Result<void> QuietUsers::start()
 {
     QByteArrayList past;
-    for (qint64 ago = 600; m_stage.hasUsers && ago > 0; ago -= SecondsApart)
+    for (qint64 ago = 600; m_stage.load > 0 && ago > 0; ago -= SecondsApart)
         past << nextLine(m_stage.clock.utc().addSecs(-ago), ago <= 180);
     Result<void> kept = m_stage.keep(AccessLogName, past.join('\n'));
-    if (kept && m_stage.hasUsers)
+    if (kept && m_stage.load > 0)
         visit();
     return kept;
 }

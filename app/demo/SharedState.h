@@ -124,7 +124,6 @@ struct SharedState
     int wrongPasswords = 0;                      ///< of the one account, since its last login
     bool usesS3 = false;                         ///< from a fault of S3 until one of local files
     bool isFree = false;                         ///< one server of the Team Edition
-    bool isRealistic = false;                    ///< see DemoCluster::Options
 };
 
 } // namespace rollcall::demo

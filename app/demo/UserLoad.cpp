@@ -10,18 +10,18 @@ namespace rollcall::demo {
 std::span<const UserEndpoint> userEndpoints()
 {
     static const UserEndpoint endpoints[] = {
-        {"completeOAuth", "GET", 307, 0.008, 0.0015, 0.14},
-        {"createPost", "POST", 201, 0.25, 0.024, 0.041, "PostStore.Save"},
-        {"getFile", "GET", 200, 0.08, 0.05, 0.012, "FileInfoStore.Get"},
-        {"getPost", "GET", 200, 0.08, 0.06, 0.008, "PostStore.GetSingle"},
-        {"getPostsForChannel", "GET", 200, 0.39, 0.33, 0.028, "PostStore.GetPosts"},
-        {"getUser", "GET", 200, 0.0645, 0.5179, 0.002},
-        {"getUserByUsername", "GET", 404, 0.002, 0.002, 0.003},
-        {"incomingWebhook", "POST", 200, 0.01, 0.003, 0.045, "PostStore.Save"},
-        {"login", "POST", 200, 0.025, 0.002, 0.24},
-        {"login", "POST", 401, 0.0005, 0.0001, 0.22},
-        {"searchPostsInTeam", "POST", 200, 0.03, 0.0045, 0.02, "PostStore.SearchPostsForUser"},
-        {"uploadFileStream", "POST", 201, 0.06, 0.005, 0.06},
+        {"completeOAuth", "GET", 307, 0.0015, 0.14},
+        {"createPost", "POST", 201, 0.024, 0.041, "PostStore.Save"},
+        {"getFile", "GET", 200, 0.05, 0.012, "FileInfoStore.Get"},
+        {"getPost", "GET", 200, 0.06, 0.008, "PostStore.GetSingle"},
+        {"getPostsForChannel", "GET", 200, 0.33, 0.028, "PostStore.GetPosts"},
+        {"getUser", "GET", 200, 0.5179, 0.002},
+        {"getUserByUsername", "GET", 404, 0.002, 0.003},
+        {"incomingWebhook", "POST", 200, 0.003, 0.045, "PostStore.Save"},
+        {"login", "POST", 200, 0.002, 0.24},
+        {"login", "POST", 401, 0.0001, 0.22},
+        {"searchPostsInTeam", "POST", 200, 0.0045, 0.02, "PostStore.SearchPostsForUser"},
+        {"uploadFileStream", "POST", 201, 0.005, 0.06},
     };
     return endpoints;
 }

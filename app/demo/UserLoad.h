@@ -15,7 +15,6 @@ struct UserEndpoint
     QByteArray handler, method;
     int status;
     double share; ///< of all requests
-    double realisticShare;
     double seconds;
     QByteArray storeMethod = {};
 };

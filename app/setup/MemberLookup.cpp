@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/MemberLookup.h"
 
+#include <QHostAddress>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -28,7 +29,7 @@ std::vector<PastedNode> membersOf(const QJsonArray &list)
         const QString name = member[u"hostname"].toString();
         const QString address = member[u"ipaddress"].toString();
         if (const auto node = readPastedAddress(address.isEmpty() ? name : address))
-            members.push_back({.host = node->host, .name = name});
+            members.push_back({.host = node->host, .name = QHostAddress(name).isNull() ? name : QString()});
     }
     return members;
 }

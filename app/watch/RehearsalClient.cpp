@@ -125,7 +125,7 @@ void RehearsalClient::startProgram()
         arguments += {u"--release"_s, m_options.release};
     if (!m_options.product.isEmpty())
         arguments += {u"--product"_s, m_options.product};
-    process.setArguments(arguments + m_options.arguments);
+    process.setArguments(arguments);
     process.setProcessEnvironment(userEnvironment());
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(QProcess::nullDevice());

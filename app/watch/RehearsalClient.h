@@ -44,8 +44,7 @@ public:
     struct Options
     {
         RehearsalPlace place = RehearsalPlace::usual();
-        QString program = {};       ///< that serves `demo`; empty: this one
-        QStringList arguments = {}; ///< more for `demo`, such as `--nodes 5`
+        QString program = {}; ///< that serves `demo`; empty: this one
         /// The version of Mattermost that open() asks for; empty: any. A rehearsal that began with another one is
         /// replaced, unless somebody else takes part in it (`rehearsal.other_release`).
         QString release = {};

@@ -12,7 +12,7 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 WindowRehearsal::WindowRehearsal(Clock &clock, GuideSessions &guide, const QString &product, const QString &release)
-    : RehearsalClient(clock, {.arguments = {u"--realistic"_s}, .release = release, .product = product}), m_guide(guide)
+    : RehearsalClient(clock, {.release = release, .product = product}), m_guide(guide)
 {
     connect(this, &RehearsalClient::opened, this, &WindowRehearsal::examine);
     connect(&guide, &GuideSessions::rehearsalSetAside, this, [this] {

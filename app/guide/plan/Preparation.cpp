@@ -137,7 +137,7 @@ Result<void> completeStage(ProcedureRequest &stage, const ClusterState &state)
         return chooseConfigSource(stage, state);
     } else if (stage.kind().isReconfiguration()) {
         keepOwnSettings(stage, state);
-        return wantedsettings::check(stage, state);
+        return wantedsettings::complete(stage, state);
     }
     return {};
 }

@@ -9,6 +9,7 @@
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
 #include "guide/gates/OwnSettings.h"
+#include "guide/procedure/WantedSettings.h"
 #include "redaction/Redaction.h"
 #include "redaction/TypedSecrets.h"
 
@@ -446,6 +447,14 @@ QString PlanValues::ofConfiguration(const QString &name, const QString &node) co
     if (name == "isEdited"_L1) // by hand; the other nodes get their settings from the source
         return !isRepair && (node == m_nodes.kept || std::ranges::any_of(m_request.keys, mayBeOwn)) ? u"yes"_s
                                                                                                     : u"no"_s;
+    if (name == "setsValues"_L1 || name == "editsByHand"_L1) {
+        const qsizetype count = wantedsettings::countToSet(m_request);
+        const bool isReached = isConfigInDatabase(m_file, m_request) ||
+                               u"tarball package compose"_s.split(u' ').contains(value(u"install"_s, node));
+        const bool isSo = name == "setsValues"_L1 ? isReached && count > 0
+                                                  : !isReached || count < m_request.keys.size() || count == 0;
+        return isSo ? u"yes"_s : u"no"_s;
+    }
     if (name == "source"_L1)
         return sourceFor(node);
     if (name == "namedSettings"_L1)

@@ -508,7 +508,8 @@ const QStringList &ownPlaceholders()
         QStringLiteral("nodes others serving from to keys key cluster peer configIn publicUrl isHashed product places "
                        "hasProxy hasStatistics hasChecksum isFirst role servesUsers hasPeer isAlone stopsProxy "
                        "hasOwnWork kubectl asRoot databaseIn procedure variables strategy isEdited isRepair mendsNode "
-                       "source namedSettings ownSettings configFile sourceFile rehashesPasswords isDatabaseApart")
+                       "setsValues editsByHand valuesToSet source namedSettings ownSettings configFile sourceFile "
+                       "rehashesPasswords isDatabaseApart")
             .split(u' ');
     return names;
 }

@@ -6,6 +6,7 @@
 #include "diagnosis/SettingChanges.h"
 #include "health/ConfigDifference.h"
 
+#include <QJsonDocument>
 #include <QRegularExpression>
 
 namespace rollcall::wantedsettings {
@@ -14,31 +15,38 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr auto WantedPrefix = "wanted:"_L1;
+constexpr auto WantedPrefix = "wanted:"_L1, ToSetKey = "valuesToSet"_L1;
 constexpr qsizetype MostWanted = 20;
 
-/// In English; empty if it may be wanted.
-QString faultOfWanted(const QString &typed, const QString &value, const ClusterState &state)
+/// The key as the server spells it, and the value in its type. The error says why it may not be wanted.
+Result<std::pair<QString, QJsonValue>> typedSetting(const QString &named, const QString &value,
+                                                    const ClusterState &state)
 {
     static const QRegularExpression Number(uR"(\A-?(0|[1-9]\d{0,14})\z)"_s);
+    const auto refusal = [&named](const char *why) {
+        return Error{u"procedure.value"_s, u"%1: %2; correct it, or name the setting without a value"_s.arg(
+                                               Wording::plain(named, 200), QLatin1StringView(why))};
+    };
     const auto read = std::ranges::find_if(state.targets, [](const auto &each) { return bool(each->facts.config); });
     if (read == state.targets.end())
-        return u"the settings could not be read"_s;
+        return refusal("the settings could not be read");
     const ConfigFact &config = (*read)->facts.config->value;
-    const QString key =
-        config.digests.keys()
-            .filter(QRegularExpression(QRegularExpression::anchoredPattern(QRegularExpression::escape(typed)),
-                                       QRegularExpression::CaseInsensitiveOption))
-            .value(0);
-    if (key.isEmpty() || config.unreadable.contains(key))
-        return u"Rollcall sees no such setting"_s;
+    const auto key = std::find_if(config.digests.keyBegin(), config.digests.keyEnd(), [&named](const QString &each) {
+        return each.compare(named, Qt::CaseInsensitive) == 0;
+    });
+    if (key == config.digests.keyEnd() || config.unreadable.contains(*key))
+        return refusal("Rollcall sees no such setting");
     const auto isSwitch = [](const QString &text) { return text == u"true" || text == u"false"; };
-    const bool isNoText = isLiteral(config, key);
-    if (isNoText && isSwitch(config.values[key]) && !isSwitch(value))
-        return u"it is either true or false"_s;
-    if (isNoText && !isSwitch(config.values[key]) && !(config.values[key].contains(Number) && value.contains(Number)))
-        return u"only texts, whole numbers, true and false can be named, and each must fit its setting"_s;
-    return isQuotableSetting(key, value, isNoText) ? QString() : u"the value may be secret or personal"_s;
+    const bool isText = !isLiteral(config, *key);
+    if (!isText && isSwitch(config.values[*key]) && !isSwitch(value))
+        return refusal("it is either true or false");
+    if (!isText && !isSwitch(config.values[*key]) && !(config.values[*key].contains(Number) && value.contains(Number)))
+        return refusal("only texts, whole numbers, true and false can be named, and each must fit its setting");
+    if (!isQuotableSetting(*key, value, !isText))
+        return refusal("the value may be secret or personal");
+    return std::pair(*key, isText            ? QJsonValue(value)
+                           : isSwitch(value) ? QJsonValue(value == u"true")
+                                             : QJsonValue(value.toLongLong()));
 }
 
 /// Whether every node had the old value, or has it now.
@@ -79,17 +87,33 @@ QMap<QString, QString> of(const ProcedureRequest &request)
     return wanted;
 }
 
-Result<void> check(const ProcedureRequest &request, const ClusterState &state)
+Result<void> complete(ProcedureRequest &request, const ClusterState &state)
 {
     const QMap<QString, QString> wanted = of(request);
     if (wanted.size() > MostWanted)
         return Error{u"procedure.value"_s, u"at most %1 settings can be named with their values"_s.arg(MostWanted)};
-    for (const auto &[key, value] : wanted.asKeyValueRange()) {
-        if (const QString fault = faultOfWanted(key, value, state); !fault.isEmpty())
-            return Error{u"procedure.value"_s, u"%1: %2; correct it, or name the setting without a value"_s.arg(
-                                                   Wording::plain(key, 200), fault)};
+    QJsonObject sections;
+    for (const auto &[named, value] : wanted.asKeyValueRange()) {
+        const auto setting = typedSetting(named, value, state);
+        if (!setting)
+            return setting.error();
+        if (const QStringList path = setting.value().first.split(u'.'); path.size() == 2) {
+            QJsonObject section = sections[path[0]].toObject();
+            section.insert(path[1], setting.value().second);
+            sections.insert(path[0], section);
+        }
     }
+    if (!sections.isEmpty())
+        request.values.insert(ToSetKey, QString::fromUtf8(QJsonDocument(sections).toJson(QJsonDocument::Compact)));
     return {};
+}
+
+qsizetype countToSet(const ProcedureRequest &request)
+{
+    const QJsonObject sections = QJsonDocument::fromJson(request.values.value(ToSetKey).toUtf8()).object();
+    return std::ranges::fold_left(sections.keys(), qsizetype{0}, [&sections](qsizetype sum, const QString &name) {
+        return sum + sections[name].toObject().size();
+    });
 }
 
 QJsonValue shown(const ProcedureRequest &request)
@@ -127,7 +151,7 @@ QStringList undoing(const ChangeEntry &entry, const ClusterState &state)
     }
     QStringList words;
     for (const auto &[key, value] : old.asKeyValueRange()) {
-        const bool isFilled = value && words.size() < MostWanted && faultOfWanted(key, *value, state).isEmpty();
+        const bool isFilled = value && words.size() < MostWanted && typedSetting(key, *value, state).ok();
         words.append(isFilled ? QString(key + u'=' + *value) : key);
     }
     return words;

@@ -14,9 +14,12 @@ namespace rollcall::wantedsettings {
 void put(ProcedureRequest &request, const QStringList &words);
 /// By key. Empty for every other procedure, and for a rollback.
 QMap<QString, QString> of(const ProcedureRequest &request);
-/// `procedure.value` for a value that the nodes could never show, or that may be secret or personal: plans, journals
-/// and alerts have them.
-Result<void> check(const ProcedureRequest &request, const ClusterState &state);
+/// Adds `valuesToSet`: a part of a configuration in JSON, with the values that a command can set. Those below a
+/// section's own settings, such as a plugin's, are left to the editor. `procedure.value` for a value that the nodes
+/// could never show, or that may be secret or personal: plans, journals and alerts have them.
+Result<void> complete(ProcedureRequest &request, const ClusterState &state);
+/// How many values that is.
+qsizetype countToSet(const ProcedureRequest &request);
 /// The keys, with their values in full, for a GuideText.
 QJsonValue shown(const ProcedureRequest &request);
 

@@ -63,9 +63,8 @@ protected:
 
     static DemoCluster::Options options()
     {
-        DemoCluster::Options all = realisticDemo();
+        DemoCluster::Options all;
         all.canary = GetParam().row && GetParam().row->areas == Canary;
-        all.isRealistic = false;
         all.product = GetParam().product;
         return all;
     }

@@ -16,7 +16,7 @@
 namespace rollcall::test {
 namespace {
 
-/// The fault with its symptom, and whether the cluster is the window's.
+/// The fault with its symptom, and whether the cluster is the usual one, or an older and busier one.
 using BadVersion = testing::TestWithParam<std::tuple<std::pair<std::string, std::string>, bool>>;
 
 TEST_P(BadVersion, IsHeldAtTheFirstNode)
@@ -24,7 +24,8 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     using namespace Qt::StringLiterals;
     using enum demo::NodeTask;
     const auto [flaw, symptom] = std::get<0>(GetParam());
-    const DemoCluster::Options cluster = std::get<1>(GetParam()) ? realisticDemo() : DemoCluster::Options();
+    const DemoCluster::Options cluster =
+        std::get<1>(GetParam()) ? DemoCluster::Options() : DemoCluster::Options{.version = u"10.11.15"_s, .load = 30};
     WatchedDemo watched(cluster, true);
     ASSERT_TRUE(watched.demo.inject(QString::fromStdString("new-version-" + flaw)).ok());
     const QTemporaryDir folder;

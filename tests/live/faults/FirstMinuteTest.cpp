@@ -28,7 +28,7 @@ using namespace std::chrono_literals;
 TEST(FirstMinute, TheVersionHasSupportAndAnUpgrade)
 {
     const UpgradeData data = loadUpgradeData(u"mattermost"_s, {}).value().data;
-    const Version version = Version::parse(DemoCluster::supportedRelease()).value_or(Version());
+    const Version version = Version::parse(DemoCluster::releases().first()).value_or(Version());
     const auto *release = data.release(version);
     ASSERT_TRUE(release);
     EXPECT_GT(release->supportEnds, data.asOf.addDays(90));
@@ -38,7 +38,7 @@ TEST(FirstMinute, TheVersionHasSupportAndAnUpgrade)
 
 TEST(FirstMinute, TheTrafficFitsTheConnections)
 {
-    WatchedDemo watched(realisticDemo(), true);
+    WatchedDemo watched(DemoCluster::Options(), true);
     watched.runUntil(70s, [] { return false; });
     EXPECT_EQ(headlineOf(watched.state()), u"All 3 nodes are healthy on 11.7.8."_s);
     double connections = 0;
@@ -57,7 +57,7 @@ TEST(FirstMinute, TheTrafficFitsTheConnections)
 
 TEST(FirstMinute, ARestartedNodeRaisesNoAlarmWhileItsUsersReturn)
 {
-    WatchedDemo watched(realisticDemo(), true);
+    WatchedDemo watched(DemoCluster::Options(), true);
     const auto isWell = [&watched] { return watched.state().state == State::Ok; };
     ASSERT_TRUE(watched.runUntil(1min, isWell));
     for (const QString &node : {u"node1"_s, u"node2"_s}) {
@@ -74,7 +74,7 @@ TEST(FirstMinute, ARestartedNodeRaisesNoAlarmWhileItsUsersReturn)
 TEST(FirstMinute, FaultsOfRareActivitiesStillShow)
 {
     for (const ServiceFault &fault : ServiceFaults) {
-        WatchedDemo watched(realisticDemo(), true);
+        WatchedDemo watched(DemoCluster::Options(), true);
         ASSERT_TRUE(watched.demo.inject(fault.name).ok());
         EXPECT_TRUE(watched.runUntil(3min, [&] { return headlineOf(watched.state()) == fault.headline; }))
             << qPrintable(headlineOf(watched.state()));
@@ -83,7 +83,7 @@ TEST(FirstMinute, FaultsOfRareActivitiesStillShow)
 
 TEST(FirstMinute, ALeakAtTheStartIsNotInThePast)
 {
-    WatchedDemo watched(realisticDemo(), false);
+    WatchedDemo watched(DemoCluster::Options(), false);
     ASSERT_TRUE(watched.demo.inject(u"goroutine-leak"_s, u"node2"_s).ok());
     watched.runUntil(20s, [] { return false; });
     const ClusterStatePtr state = watched.snapshot();
@@ -103,7 +103,7 @@ TEST(FirstMinute, ALeakAtTheStartIsNotInThePast)
 
 TEST(FirstMinute, TheMonthIsStoredAndSaysThatItIsMadeUp)
 {
-    WatchedDemo watched(realisticDemo(), false);
+    WatchedDemo watched(DemoCluster::Options(), false);
     watched.runUntil(50s, [] { return false; });
     const ClusterStatePtr state = watched.snapshot();
     const QTemporaryDir folder;

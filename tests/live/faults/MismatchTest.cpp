@@ -33,7 +33,7 @@ struct Mismatch : testing::Test
         }
     }
 
-    WatchedDemo site{realisticDemo(), false};
+    WatchedDemo site{DemoCluster::Options(), false};
 };
 
 TEST_F(Mismatch, AReloadedSettingShowsWithinAMinuteThoughNoHashMoves)
@@ -80,7 +80,7 @@ TEST_F(Mismatch, AMembersPortIsNoPartOfItsAddress)
 
 TEST(ManyNodes, ASplitComesBeforeOneNodeOfAnotherVersion)
 {
-    DemoCluster::Options options = realisticDemo();
+    DemoCluster::Options options;
     options.nodes = 9;
     WatchedDemo site(options, false);
     ASSERT_TRUE(site.demo.injectAll({u"gossip-split:node5"_s, u"version-mismatch:node1"_s}).ok());

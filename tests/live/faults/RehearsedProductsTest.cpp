@@ -158,8 +158,8 @@ TEST_F(RehearsedProduct, GitLabIsUpgradedWithItsServices)
 
 TEST_F(RehearsedProduct, ANodeOnAnotherVersionIsBroughtToThatOfTheOthers)
 {
-    site = std::make_unique<WatchedDemo>(realisticDemo(), false);
-    const QString version = DemoCluster::supportedRelease();
+    site = std::make_unique<WatchedDemo>(DemoCluster::Options(), false);
+    const QString version = DemoCluster::releases().first();
     ASSERT_TRUE(site->demo.inject(u"version-mismatch"_s, u"node2"_s));
     site->runUntil(20s, [] { return false; });
     begin(plan(version, u"upgrade"_s));
@@ -170,11 +170,11 @@ TEST_F(RehearsedProduct, ANodeOnAnotherVersionIsBroughtToThatOfTheOthers)
 
 TEST_F(RehearsedProduct, ANodeThatServesTheWrongVersionIsNotCountedAsStopped)
 {
-    site = std::make_unique<WatchedDemo>(realisticDemo(), false);
+    site = std::make_unique<WatchedDemo>(DemoCluster::Options(), false);
     ASSERT_TRUE(site->demo.injectAll({u"version-mismatch:node2"_s, u"old-version-stays:node2"_s}));
     site->runUntil(20s, [] { return false; });
     const QString before = site->demo.nodeStates().at(1).running;
-    begin(plan(DemoCluster::supportedRelease(), u"upgrade"_s));
+    begin(plan(DemoCluster::releases().first(), u"upgrade"_s));
     ASSERT_TRUE(prints("] Start Mattermost"));
     site->runUntil(2min, [] { return false; });
     EXPECT_EQ(site->demo.nodeStates().at(1).running, before);
@@ -188,7 +188,7 @@ TEST_F(RehearsedProduct, ANodeThatServesTheWrongVersionIsNotCountedAsStopped)
 
 TEST_F(RehearsedProduct, AChangeOfOneNodeIsUndoneOnlyOnceTheOldValueIsBack)
 {
-    site = std::make_unique<WatchedDemo>(realisticDemo(), false);
+    site = std::make_unique<WatchedDemo>(DemoCluster::Options(), false);
     const auto order = [this](const QString &line) { ASSERT_TRUE(DemoConsole(site->demo).obey(line).isOk); };
     order(u"set node2 FileSettings.MaxFileSize 1"_s);
     order(u"reload node2"_s);

@@ -31,12 +31,6 @@ private:
     QObject m_context;
 };
 
-/// As the window starts it.
-inline DemoCluster::Options realisticDemo()
-{
-    return {.version = DemoCluster::supportedRelease(), .isRealistic = true};
-}
-
 /// The built-in cluster and a watch of it, on one thread.
 class WatchedDemo : public VirtualTime
 {

@@ -213,9 +213,9 @@ TEST_F(Printed, ACriticalTestOfAPager)
 TEST_F(Printed, OtherBuiltInClusters)
 {
     {
-        DemoProgram realistic({u"--realistic"_s});
-        realistic.file();
-        EXPECT_EQ(lostOf(u"demo-realistic.json"_s, Shape(realistic.out)), QStringList());
+        DemoProgram usual;
+        usual.file();
+        EXPECT_EQ(lostOf(u"demo-realistic.json"_s, Shape(usual.out)), QStringList());
     }
     DemoProgram gitlab({u"--product"_s, u"gitlab-roles"_s});
     const auto plan = start({u"guide"_s, gitlab.file(), u"upgrade"_s, u"--to"_s, u"18.2.99"_s, u"--json"_s});

@@ -126,7 +126,7 @@ protected:
     QSettings settings{home.filePath(u"settings.ini"_s), QSettings::IniFormat};
     Theme theme{*qApp, settings};
     ScriptedPrompts prompts;
-    VirtualDemo demo{{}, {.product = GetParam(), .version = DemoCluster::supportedRelease(), .isRealistic = true}};
+    VirtualDemo demo{{}, {.product = GetParam()}};
     SecretVault vault{nullptr, home.filePath(u"secrets"_s)};
     Agreements agreements{home.filePath(u"agreements.json"_s)};
     SetupMeans means{.clock = demo.clock,

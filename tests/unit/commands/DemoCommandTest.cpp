@@ -24,19 +24,16 @@ TEST(DemoCommand, ObeysLinesOfInput)
     EXPECT_THAT(command.obey(u"faults"_s).toStdString(), testing::HasSubstr("gossip-split"));
 }
 
-TEST(DemoCommand, OnlyTheRealisticClusterStartsOnAnotherVersion)
+TEST(DemoCommand, StartsOnASupportedVersionUnlessAnotherIsNamed)
 {
     Output nowhere(-1);
-    const auto nodesOf = [&nowhere](const QString &release, bool isRealistic) {
+    const auto nodesOf = [&nowhere](const QString &release) {
         Invocation invocation;
         invocation.release = release;
-        DemoWish wish;
-        wish.isRealistic = isRealistic;
-        return DemoCommand(invocation, wish, {nowhere, nowhere}).obey(u"nodes"_s).toStdString();
+        return DemoCommand(invocation, {}, {nowhere, nowhere}).obey(u"nodes"_s).toStdString();
     };
-    EXPECT_THAT(nodesOf({}, false), testing::HasSubstr("10.11.15"));
-    EXPECT_THAT(nodesOf({}, true), testing::HasSubstr("11.7.8"));
-    EXPECT_THAT(nodesOf(u"10.11.15"_s, true), testing::HasSubstr("10.11.15"));
+    EXPECT_THAT(nodesOf({}), testing::HasSubstr("11.7.8"));
+    EXPECT_THAT(nodesOf(u"10.11.15"_s), testing::HasSubstr("10.11.15"));
 }
 
 TEST(DemoCommand, AnswersWrongInput)

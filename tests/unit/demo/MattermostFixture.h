@@ -37,7 +37,7 @@ inline QByteArray normalised(const QByteArray &text)
 struct MattermostFixture : testing::Test
 {
     FakeClock clock;
-    QString version = DemoCluster::releases().first();
+    QString version = QStringLiteral("10.11.15"); ///< which has migrations ahead of it
     std::unique_ptr<DemoCluster> cluster;
     QJsonObject file;
 

@@ -27,7 +27,7 @@ struct ReleaseAnswersTest : MattermostFixture
 
 TEST_F(ReleaseAnswersTest, TheUsualOneIsACurrentExtendedRelease)
 {
-    EXPECT_EQ(DemoCluster::releases(), (QStringList{u"10.11.15"_s, u"11.7.9"_s, u"5.35.4"_s}));
+    EXPECT_EQ(DemoCluster::releases(), (QStringList{u"11.7.8"_s, u"10.11.15"_s, u"5.35.4"_s}));
     EXPECT_EQ(DemoCluster::Options{}.version, u"10.11.15"_s);
     DemoCluster unknown(DemoCluster::Options{.version = u"6.0.0"_s});
     EXPECT_THAT(unknown.start().error().message.toStdString(), testing::HasSubstr("10.11.15, 11.7.9, 5.35.4"));

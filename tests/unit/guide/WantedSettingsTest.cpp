@@ -51,13 +51,19 @@ TEST(WantedSettings, SurviveTheFormsLine)
 
 TEST(WantedSettings, AreRefusedIfTheyMayBeSecretOrCouldNeverBeSeen)
 {
-    const ProcedureRequest good = changeOfWords({u"filesettings.maxfilesize=104857600"_s});
-    EXPECT_TRUE(wantedsettings::check(good, siteOfTwo()).ok());
-    EXPECT_FALSE(wantedsettings::check(good, {}).ok());
+    ProcedureRequest good = changeOfWords({u"filesettings.maxfilesize=104857600"_s, u"ServiceSettings.SiteURL="_s,
+                                           u"ServiceSettings.EnableDeveloper=true"_s, u"EmailSettings.SMTPUsername"_s});
+    EXPECT_FALSE(wantedsettings::complete(good, {}).ok());
+    ASSERT_TRUE(wantedsettings::complete(good, siteOfTwo()).ok());
+    EXPECT_EQ(
+        good.values[u"valuesToSet"_s],
+        uR"({"FileSettings":{"MaxFileSize":104857600},"ServiceSettings":{"EnableDeveloper":true,"SiteURL":""}})"_s);
+    EXPECT_EQ(wantedsettings::countToSet(good), 3);
     for (const QString &word : {u"EmailSettings.SMTPUsername=4711"_s, u"ServiceSettings.SiteURL=https://me:4711@a"_s,
                                 u"FileSettings.MaxFileSize=4711M"_s, u"FileSettings.MaxFileSiz=4711"_s,
                                 u"ServiceSettings.EnableDeveloper=4711"_s, u"ClusterSettings.ClusterName=4711"_s}) {
-        const Result<void> checked = wantedsettings::check(changeOfWords({word}), siteOfTwo());
+        ProcedureRequest request = changeOfWords({word});
+        const Result<void> checked = wantedsettings::complete(request, siteOfTwo());
         ASSERT_FALSE(checked.ok()) << word.toStdString();
         EXPECT_FALSE(checked.error().message.contains(u"4711"));
     }
