@@ -25,6 +25,7 @@ const std::vector<Subject> &subjects()
         {u"redaction"_s, redactionFigures}, {u"logs"_s, logFigures, false},
         {u"metrics"_s, metricsFigures},     {u"access-log"_s, accessLogFigures},
         {u"faults"_s, faultFigures, false}, {u"year"_s, yearFigures, false},
+        {u"settings"_s, settingsFigures},
     };
     return all;
 }

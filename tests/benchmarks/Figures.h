@@ -43,6 +43,7 @@ std::vector<Figure> checkFigures();
 std::vector<Figure> memoryFigures();
 std::vector<Figure> idleFigures();
 std::vector<Figure> metricsFigures();
+std::vector<Figure> settingsFigures();
 std::vector<Figure> gossipFigures();
 std::vector<Figure> gossipQueryFigures();
 std::vector<Figure> historyFigures();

@@ -139,6 +139,20 @@ class Scenes:
         self.assert_pools(300)
         self.assert_nothing_lost()
 
+    def test_a_named_value_is_set_without_an_editor_and_rolled_back(self):
+        self.open(nginx_with_websockets, 2)
+        guide = Guide(self.site, 'config-change', f'{POOL.lower()}=200', '--soak', '1s')
+        guide.walk(r'\] Stop Mattermost on node2')
+        self.assertNotIn('sudoedit', guide.text)
+        self.assertEqual(json.loads(self.site.hosts['node1'].run(f'cat {CONFIG}')), configuration('node1', 200))
+        guide.type('rollback')
+        guide.see('Roll back')
+        guide.walk()
+        self.assert_pools(300)
+        Guide(self.site, 'config-change', f'{POOL}=200', '--soak', '1s').walk()
+        self.assert_pools(200)
+        self.assert_nothing_lost()
+
     def change_all_but_one(self, proxy):
         self.open(proxy, 2)
         guide = self.change_pool('--strategy', 'all-but-one')
