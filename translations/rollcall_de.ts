@@ -21106,6 +21106,14 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>The new values are in force on {nodes}.</source>
         <translation>Die neuen Werte gelten auf {nodes}.</translation>
     </message>
+    <message>
+        <source>Set the named values in the file.</source>
+        <translation>Setzen Sie die genannten Werte in der Datei.</translation>
+    </message>
+    <message>
+        <source>Set the named values.</source>
+        <translation>Setzen Sie die genannten Werte.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

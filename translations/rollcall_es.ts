@@ -21106,6 +21106,14 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>The new values are in force on {nodes}.</source>
         <translation>Los valores nuevos están en vigor en {nodes}.</translation>
     </message>
+    <message>
+        <source>Set the named values in the file.</source>
+        <translation>Establezca en el archivo los valores indicados.</translation>
+    </message>
+    <message>
+        <source>Set the named values.</source>
+        <translation>Establezca los valores indicados.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

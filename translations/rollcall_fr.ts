@@ -21106,6 +21106,14 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>The new values are in force on {nodes}.</source>
         <translation>Les nouvelles valeurs sont en vigueur sur {nodes}.</translation>
     </message>
+    <message>
+        <source>Set the named values in the file.</source>
+        <translation>Définissez les valeurs indiquées dans le fichier.</translation>
+    </message>
+    <message>
+        <source>Set the named values.</source>
+        <translation>Définissez les valeurs indiquées.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

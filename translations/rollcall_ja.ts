@@ -20869,6 +20869,14 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>The new values are in force on {nodes}.</source>
         <translation>{nodes}で新しい値が有効になっています。</translation>
     </message>
+    <message>
+        <source>Set the named values in the file.</source>
+        <translation>指定した値をファイルに設定します。</translation>
+    </message>
+    <message>
+        <source>Set the named values.</source>
+        <translation>指定した値を設定します。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
