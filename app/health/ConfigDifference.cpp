@@ -24,15 +24,23 @@ constexpr std::array OwnEndings{"listenaddress"_L1, "bindaddress"_L1, "advertise
 constexpr std::array SharedFolders{"FileSettings."_L1, "ImportSettings."_L1, "ExportSettings."_L1,
                                    "ComplianceSettings."_L1};
 
+/// A token that may not read everything gets some settings as null and others not at all.
+bool isHidden(const ConfigFact &config, const QString &path)
+{
+    return !config.unreadable.isEmpty() &&
+           (!config.digests.contains(path) || std::ranges::binary_search(config.unreadable, path));
+}
+
 class Comparison
 {
 public:
-    /// Adds the paths whose known values differ.
-    void add(const NodeConfig &first, const NodeConfig &second, std::set<QString> &paths)
+    /// Adds the paths whose known values differ. Returns whether the second shows a setting that the first does not.
+    bool add(const NodeConfig &first, const NodeConfig &second, std::set<QString> &paths)
     {
         const ConfigFact &a = *first.config;
         const ConfigFact &b = *second.config;
         m_hasUnreadable = m_hasUnreadable || !a.unreadable.isEmpty() || !b.unreadable.isEmpty();
+        bool showsMore = std::ranges::any_of(a.unreadable, [&b](const QString &path) { return !isHidden(b, path); });
         auto left = a.digests.begin();
         auto right = b.digests.begin();
         while (left != a.digests.end() || right != b.digests.end()) {
@@ -41,6 +49,7 @@ public:
                 ++left;
             } else if (left == a.digests.end() || right.key() < left.key()) {
                 addMissing(a, b, right.key(), paths);
+                showsMore = true;
                 ++right;
             } else {
                 if (left.value() != right.value() && isKnownToDiffer(a, b, left.key()) &&
@@ -50,22 +59,18 @@ public:
                 ++right;
             }
         }
+        return showsMore;
     }
     bool hasUnreadable() const { return m_hasUnreadable; }
 
 private:
-    static bool isHidden(const ConfigFact &config, const QString &path)
-    {
-        return std::binary_search(config.unreadable.begin(), config.unreadable.end(), path);
-    }
     /// Behind a mask there may be any text but the empty one.
     static bool isKnownToDiffer(const ConfigFact &config, const ConfigFact &other, const QString &path)
     {
         const auto text = other.values.constFind(path);
         return !isHidden(config, path) && (!isMasked(config, path) || (text != other.values.cend() && text->isEmpty()));
     }
-    /// A token that may not read everything gets some settings as null and others not at all. Nor does a server show
-    /// the settings of a plugin that it lacks.
+    /// A server does not show the settings of a plugin that it lacks.
     static void addMissing(const ConfigFact &without, const ConfigFact &with, const QString &path,
                            std::set<QString> &paths)
     {
@@ -75,7 +80,7 @@ private:
             if (path.count(u'.') < 3 || sibling == without.digests.end() || !sibling.key().startsWith(plugin))
                 return;
         }
-        if (without.unreadable.isEmpty() && !isHidden(with, path))
+        if (!isHidden(without, path) && !isHidden(with, path))
             paths.insert(path);
     }
 
@@ -145,30 +150,40 @@ ConfigDifference compareNodeConfigs(std::span<const NodeConfig> nodes)
     Comparison comparison;
     std::set<QString> paths;
     std::vector<const NodeConfig *> read;
+    std::vector<const NodeConfig *> models; // each shows a setting that none before it does
     for (const NodeConfig &node : nodes) {
-        if (node.config && !read.empty())
-            comparison.add(*read.front(), node, paths);
-        if (node.config)
-            read.push_back(&node);
+        if (!node.config)
+            continue;
+        read.push_back(&node);
+        bool isModel = true;
+        for (const NodeConfig *model : models)
+            isModel = comparison.add(*model, node, paths) && isModel;
+        if (isModel)
+            models.push_back(&node);
     }
     ConfigDifference difference;
     difference.hasUnreadable = comparison.hasUnreadable();
     for (const QString &path : paths) {
-        const QByteArray first = likenessOf(path, *read.front());
-        const bool isOwn =
-            std::ranges::all_of(read, [&](const NodeConfig *node) { return likenessOf(path, *node) == first; });
+        std::set<QByteArray> likenesses;
+        for (const NodeConfig *node : read) {
+            if (!isHidden(*node->config, path))
+                likenesses.insert(likenessOf(path, *node));
+        }
+        const bool isOwn = likenesses.size() == 1;
         (isOwn ? difference.own : difference.keys).append(path);
         if (isOwn && goesWithHashes(path, read))
             difference.ownInHash.append(path);
     }
     QList<QByteArrayList> variants;
     for (const NodeConfig &node : nodes) {
+        const bool isKnown =
+            node.config && std::ranges::none_of(difference.keys, std::bind_front(isHidden, std::cref(*node.config)));
         QByteArrayList values;
-        for (const QString &path : node.config ? difference.keys : QStringList())
+        for (const QString &path : isKnown ? difference.keys : QStringList())
             values.append(likenessOf(path, node));
-        if (node.config && !variants.contains(values))
+        if (isKnown && !variants.contains(values))
             variants.append(values);
-        difference.variants.append(node.config ? int(variants.indexOf(values)) + 1 : 0);
+        difference.variants.append(isKnown ? int(variants.indexOf(values)) + 1 : 0);
     }
     return difference;
 }

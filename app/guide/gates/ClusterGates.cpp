@@ -111,11 +111,13 @@ std::optional<GateResult> disagreementOf(const std::vector<const TargetState *> 
         const bool isOtherHash =
             configs[i].hash != configs[0].hash && !configs[i].hash.isEmpty() && !configs[0].hash.isEmpty();
         areSecretsOpen = areSecretsOpen || isOtherHash;
-        if (difference.variants[qsizetype(i)] > 1 || (isOtherHash && !mayHashesDiffer))
+        const bool isOtherVariant = difference.variants[qsizetype(i)] > 1;
+        const std::size_t one = isOtherVariant ? std::size_t(difference.variants.indexOf(1)) : 0;
+        if (isOtherVariant || (isOtherHash && !mayHashesDiffer))
             return result(Verdict::NotYet,
                           QT_TRANSLATE_NOOP("Wording", "{one} and {other} run the same version with different "
                                                        "configurations."),
-                          {{u"one"_s, nameOf(*nodes.front())}, {u"other"_s, nameOf(*nodes[i])}}, at);
+                          {{u"one"_s, nameOf(*nodes[one])}, {u"other"_s, nameOf(*nodes[i])}}, at);
     }
     return std::nullopt;
 }

@@ -4,6 +4,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "diagnosis/SettingChanges.h"
+#include "guide/procedure/PlanValues.h"
 #include "health/ConfigDifference.h"
 
 #include <QJsonDocument>
@@ -18,13 +19,41 @@ namespace {
 constexpr auto WantedPrefix = "wanted:"_L1, ToSetKey = "valuesToSet"_L1;
 constexpr qsizetype MostWanted = 20;
 
+/// The most that a word of a command may have.
+constexpr qsizetype LongestPatch = 400;
+
+/// Whether the value cannot be right for every node, because each has its own.
+bool isOfOneNode(const QString &key, const QString &value, const ClusterState &state)
+{
+    QByteArrayList digests;
+    for (const TargetStatePtr &node : state.targets) {
+        if (node->facts.config)
+            digests.append(node->facts.config->value.digests.value(key));
+    }
+    const bool namesHost = identitySettings().contains(key) && !value.isEmpty() && !value.startsWith(u':');
+    return digests.size() > 1 && isOwnByNature(key) && (namesHost || digests.count(digests.front()) < digests.size());
+}
+
+/// A configuration in the database is changed through the API, which has its limits.
+Result<void> checkPatch(const QStringList &keys, const QString &patch)
+{
+    for (const auto locked : {"PluginSettings.EnableUploads"_L1, "ImportSettings.Directory"_L1}) {
+        if (keys.contains(locked, Qt::CaseInsensitive))
+            return Error{u"procedure.value"_s,
+                         u"%1: Mattermost's API does not change it; set it in the servers' environment"_s.arg(locked)};
+    }
+    if (patch.size() > LongestPatch)
+        return Error{u"procedure.value"_s, u"these values are too long for one change; name fewer at a time"_s};
+    return {};
+}
+
 /// The key as the server spells it, and the value in its type. The error says why it may not be wanted.
 Result<std::pair<QString, QJsonValue>> typedSetting(const QString &named, const QString &value,
                                                     const ClusterState &state)
 {
     static const QRegularExpression Number(uR"(\A-?(0|[1-9]\d{0,14})\z)"_s);
     const auto refusal = [&named](const char *why) {
-        return Error{u"procedure.value"_s, u"%1: %2; correct it, or name the setting without a value"_s.arg(
+        return Error{u"procedure.value"_s, u"%1: %2; to edit it by hand, name it without a value"_s.arg(
                                                Wording::plain(named, 200), QLatin1StringView(why))};
     };
     const auto read = std::ranges::find_if(state.targets, [](const auto &each) { return bool(each->facts.config); });
@@ -35,7 +64,7 @@ Result<std::pair<QString, QJsonValue>> typedSetting(const QString &named, const 
         return each.compare(named, Qt::CaseInsensitive) == 0;
     });
     if (key == config.digests.keyEnd() || config.unreadable.contains(*key))
-        return refusal("Rollcall sees no such setting");
+        return refusal("it is misspelled, or Rollcall could not read its value back");
     const auto isSwitch = [](const QString &text) { return text == u"true" || text == u"false"; };
     const bool isText = !isLiteral(config, *key);
     if (!isText && isSwitch(config.values[*key]) && !isSwitch(value))
@@ -43,7 +72,9 @@ Result<std::pair<QString, QJsonValue>> typedSetting(const QString &named, const 
     if (!isText && !isSwitch(config.values[*key]) && !(config.values[*key].contains(Number) && value.contains(Number)))
         return refusal("only texts, whole numbers, true and false can be named, and each must fit its setting");
     if (!isQuotableSetting(*key, value, !isText))
-        return refusal("the value may be secret or personal");
+        return refusal("its values may be secret or personal");
+    if (isOfOneNode(*key, value, state))
+        return refusal("each node has its own value");
     return std::pair(*key, isText            ? QJsonValue(value)
                            : isSwitch(value) ? QJsonValue(value == u"true")
                                              : QJsonValue(value.toLongLong()));
@@ -68,11 +99,14 @@ void put(ProcedureRequest &request, const QStringList &words)
     request.values.removeIf([](QMap<QString, QString>::iterator each) { return each.key().startsWith(WantedPrefix); });
     for (const QString &word : words) {
         const QString key = word.section(u'=', 0, 0);
+        // A key that has another value already is kept twice, so that complete() refuses it.
+        const bool isRepeated = request.keys.contains(key, Qt::CaseInsensitive);
+        if (isRepeated && (key == word || request.values.value(WantedPrefix + key, u"\n"_s) == word.section(u'=', 1)))
+            continue;
         request.keys.append(key);
         if (key != word)
             request.values.insert(WantedPrefix + key, word.sliced(key.size() + 1));
     }
-    request.keys.removeDuplicates();
 }
 
 QMap<QString, QString> of(const ProcedureRequest &request)
@@ -94,6 +128,9 @@ Result<void> complete(ProcedureRequest &request, const ClusterState &state)
         return Error{u"procedure.value"_s, u"at most %1 settings can be named with their values"_s.arg(MostWanted)};
     QJsonObject sections;
     for (const auto &[named, value] : wanted.asKeyValueRange()) {
+        const auto isSame = [&named](const QString &key) { return key.compare(named, Qt::CaseInsensitive) == 0; };
+        if (std::ranges::count_if(request.keys, isSame) > 1)
+            return Error{u"procedure.value"_s, u"%1 is named twice"_s.arg(Wording::plain(named, 200))};
         const auto setting = typedSetting(named, value, state);
         if (!setting)
             return setting.error();
@@ -105,7 +142,8 @@ Result<void> complete(ProcedureRequest &request, const ClusterState &state)
     }
     if (!sections.isEmpty())
         request.values.insert(ToSetKey, QString::fromUtf8(QJsonDocument(sections).toJson(QJsonDocument::Compact)));
-    return {};
+    const bool isPatched = state.file && procedures::isConfigInDatabase(*state.file, request);
+    return isPatched ? checkPatch(request.keys, request.values.value(ToSetKey)) : Result<void>();
 }
 
 qsizetype countToSet(const ProcedureRequest &request)

@@ -69,6 +69,26 @@ TEST(WantedSettings, AreRefusedIfTheyMayBeSecretOrCouldNeverBeSeen)
     }
 }
 
+TEST(WantedSettings, AreRefusedIfTheyCannotBeRightForEveryNode)
+{
+    const auto isTaken = [](const QStringList &words, bool isInDatabase = false) {
+        ProcedureRequest request = changeOfWords(words);
+        request.isConfigInDatabase = isInDatabase;
+        ClusterState state = siteOfTwo();
+        ClusterFile file;
+        file.nodes.resize(2);
+        state.file = std::make_shared<const ClusterFile>(file);
+        return wantedsettings::complete(request, state).ok();
+    };
+    EXPECT_TRUE(isTaken({u"ServiceSettings.ListenAddress=:8066"_s}));
+    EXPECT_FALSE(isTaken({u"ServiceSettings.ListenAddress=10.0.0.2:8065"_s}));
+    EXPECT_TRUE(isTaken({u"FileSettings.MaxFileSize=2"_s, u"FileSettings.MaxFileSize=2"_s}));
+    EXPECT_FALSE(isTaken({u"FileSettings.MaxFileSize=2"_s, u"FileSettings.MaxFileSize=3"_s}));
+    EXPECT_FALSE(isTaken({u"FileSettings.MaxFileSize=2"_s, u"filesettings.maxfilesize=3"_s}));
+    EXPECT_TRUE(isTaken({u"PluginSettings.EnableUploads"_s}));
+    EXPECT_FALSE(isTaken({u"PluginSettings.EnableUploads"_s}, true));
+}
+
 TEST(WantedSettings, AreShownWholeHoweverMany)
 {
     QStringList words;
