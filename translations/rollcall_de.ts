@@ -1624,6 +1624,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Compose env file</source>
         <translation>Env-Datei für Compose</translation>
     </message>
+    <message>
+        <source>Read metrics</source>
+        <translation>Metriken lesen</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3862,6 +3866,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Clean up</source>
         <translation>Aufräumen</translation>
     </message>
+    <message>
+        <source>Start a node</source>
+        <translation>Knoten starten</translation>
+    </message>
+    <message>
+        <source>Take a node out of the proxy</source>
+        <translation>Knoten aus dem Proxy nehmen</translation>
+    </message>
+    <message>
+        <source>Put a node back into the proxy</source>
+        <translation>Knoten wieder in den Proxy aufnehmen</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3927,10 +3943,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Nicht geprüft: %1</translation>
     </message>
     <message>
-        <source>threshold reached in about %1</source>
-        <translation>Schwelle in etwa %1 erreicht</translation>
-    </message>
-    <message>
         <source>no failed requests seen</source>
         <translation>keine fehlgeschlagenen Anfragen gesehen</translation>
     </message>
@@ -3941,6 +3953,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Reading this moment…</source>
         <translation>Dieser Zeitpunkt wird gelesen…</translation>
+    </message>
+    <message>
+        <source>leaks %1 a minute</source>
+        <translation>Leck von %1 pro Minute</translation>
     </message>
 </context>
 <context>
@@ -4217,6 +4233,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Enter a port from 1 to 65535.</source>
         <translation>Geben Sie einen Port von 1 bis 65535 ein.</translation>
     </message>
+    <message>
+        <source>Set MetricsSettings.Enable to true on the server, and do not publish the port: it asks for no login. Rollcall reads it over ssh, at the container&apos;s address.</source>
+        <translation>Setzen Sie auf dem Server MetricsSettings.Enable auf true, und veröffentlichen Sie den Port nicht: Er verlangt keine Anmeldung. Rollcall liest ihn über ssh an der Adresse des Containers.</translation>
+    </message>
+    <message>
+        <source>On the server, first set MetricsSettings.ListenAddress to 127.0.0.1 and a free port, such as 127.0.0.1:8067: it asks for no login. Then set MetricsSettings.Enable to true. Rollcall reads the port over ssh.</source>
+        <translation>Setzen Sie auf dem Server zuerst MetricsSettings.ListenAddress auf 127.0.0.1 und einen freien Port, etwa 127.0.0.1:8067, denn er verlangt keine Anmeldung. Setzen Sie dann MetricsSettings.Enable auf true. Rollcall liest den Port über ssh.</translation>
+    </message>
+    <message>
+        <source>First enter a login in the row “Hosts, over ssh”.</source>
+        <translation>Geben Sie zuerst in der Zeile „Hosts, über ssh“ eine Anmeldung ein.</translation>
+    </message>
 </context>
 <context>
     <name>NamedFile</name>
@@ -4322,6 +4350,41 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>%1, last known</source>
         <translation>%1, zuletzt</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n core(s)</source>
+        <translation>
+            <numerusform>von %n Kern</numerusform>
+            <numerusform>von %n Kernen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>von %1</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Platte</translation>
+    </message>
+    <message>
+        <source>%1 free in %2</source>
+        <translation>%1 frei in %2</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Laufzeit</translation>
+    </message>
+    <message>
+        <source>of the machine</source>
+        <translation>der Maschine</translation>
     </message>
 </context>
 <context>
@@ -4613,6 +4676,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Open the Guide</source>
         <translation>Zur Anleitung</translation>
+    </message>
+    <message>
+        <source>Start %1…</source>
+        <translation>%1 starten…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Starten…</translation>
     </message>
 </context>
 <context>
@@ -5244,6 +5315,34 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Why a node is down; which requests of users fail</source>
         <translation>Warum ein Knoten ausfällt; welche Anfragen scheitern</translation>
     </message>
+    <message>
+        <source>Port %1 listens on all addresses, and asks for no login</source>
+        <translation>Port %1 lauscht auf allen Adressen und verlangt keine Anmeldung</translation>
+    </message>
+    <message>
+        <source>Counted over ssh</source>
+        <translation>Werden über ssh gezählt</translation>
+    </message>
+    <message>
+        <source>Counted</source>
+        <translation>Werden gezählt</translation>
+    </message>
+    <message>
+        <source>No answer over ssh yet</source>
+        <translation>Noch keine Antwort über ssh</translation>
+    </message>
+    <message>
+        <source>Needs the server&apos;s profiling port</source>
+        <translation>Braucht den Profiling-Port des Servers</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutinen</translation>
+    </message>
+    <message>
+        <source>Trends, leaks and stacks, without a licence</source>
+        <translation>Verläufe, Lecks und Stacks, ohne Lizenz</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -5582,6 +5681,29 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
         <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, bietet die Einrichtung eine private Datei an. Es geht nur an: %1</translation>
+    </message>
+</context>
+<context>
+    <name>TrendForecast</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in %1</source>
+        <translation>Schwelle in %1 erreicht</translation>
+    </message>
+    <message>
+        <source>memory lasts %1</source>
+        <translation>Speicher reicht noch %1</translation>
+    </message>
+    <message>
+        <source>twice as many in %1</source>
+        <translation>doppelt so viele in %1</translation>
     </message>
 </context>
 <context>
@@ -15444,10 +15566,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Sobald das Replikat hochgestuft ist, gibt es kein Zurück.</translation>
     </message>
     <message>
-        <source>A restart leaves nothing to undo.</source>
-        <translation>Nach einem Neustart ist nichts rückgängig zu machen.</translation>
-    </message>
-    <message>
         <source>It can be rolled back step by step.</source>
         <translation>Es lässt sich Schritt für Schritt zurückrollen.</translation>
     </message>
@@ -21114,6 +21232,73 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Set the named values.</source>
         <translation>Setzen Sie die genannten Werte.</translation>
     </message>
+    <message>
+        <source>This leaves nothing to undo.</source>
+        <translation>Danach ist nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute, and its memory lasts about {memorySeconds} (at least {earliestSeconds})</source>
+        <translation>die Goroutinen von {nodes} steigen um {perMinute} pro Minute, und der Speicher reicht noch etwa {memorySeconds} (mindestens {earliestSeconds})</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and double in about {doublingSeconds}</source>
+        <translation>die Goroutinen von {nodes} steigen um {perMinute} pro Minute und verdoppeln sich in etwa {doublingSeconds}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so only its goroutines are counted</source>
+        <translation>
+            <numerusform>{nodes} bietet keine Metriken, daher werden nur die Goroutinen gezählt</numerusform>
+            <numerusform>{nodes} bieten keine Metriken, daher werden nur die Goroutinen gezählt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Find what is growing there, and delete what is not needed, or enlarge the disk.</source>
+        <translation>Finden Sie heraus, was dort wächst, und löschen Sie Unnötiges, oder vergrößern Sie die Platte.</translation>
+    </message>
+    <message>
+        <source>at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}</source>
+        <translation>bei diesem Tempo ist die Platte von {path} auf {nodes} in etwa {fullSeconds} voll</translation>
+    </message>
+    <message>
+        <source>disk full in about {fullSeconds}</source>
+        <translation>Platte in etwa {fullSeconds} voll</translation>
+    </message>
+    <message>
+        <source>a disk of {nodes} was filling up</source>
+        <translation>eine Platte von {nodes} lief voll</translation>
+    </message>
+    <message>
+        <source>Put a server back into the proxy</source>
+        <translation>Einen Server wieder in den Proxy aufnehmen</translation>
+    </message>
+    <message>
+        <source>Start a server</source>
+        <translation>Einen Server starten</translation>
+    </message>
+    <message>
+        <source>Take a server out of the proxy</source>
+        <translation>Einen Server aus dem Proxy nehmen</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy.</source>
+        <translation>Das ist erst erledigt, wenn Rollcall ihn gesund gesehen hat.</translation>
+    </message>
+    <message>
+        <source>the server was killed</source>
+        <translation>der Server wurde hart beendet</translation>
+    </message>
+    <message>
+        <source>the server was stopped</source>
+        <translation>der Server wurde gestoppt</translation>
+    </message>
+    <message>
+        <source>{nodes} was killed</source>
+        <translation>{nodes} wurde hart beendet</translation>
+    </message>
+    <message>
+        <source>{nodes} was stopped</source>
+        <translation>{nodes} wurde gestoppt</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -25631,6 +25816,37 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     </message>
 </context>
 <context>
+    <name>rollcall::NodeActions</name>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Terminal</translation>
+    </message>
+    <message>
+        <source>Take Out of Proxy…</source>
+        <translation>Aus dem Proxy nehmen…</translation>
+    </message>
+    <message>
+        <source>Put Back into Proxy…</source>
+        <translation>Wieder in den Proxy…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Starten…</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Neu starten…</translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL.</source>
+        <translation>Es wurde kein Terminal gefunden. Setzen Sie die Variable TERMINAL.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::NodeCharts</name>
     <message>
         <source>No charts yet</source>
@@ -27576,6 +27792,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>Everything else</source>
         <translation>Alle übrigen</translation>
     </message>
+    <message>
+        <source>In %1</source>
+        <translation>In %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StackReadings</name>
@@ -27631,10 +27851,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Der Stack wurde kopiert.</translation>
     </message>
     <message>
-        <source>No node reports its goroutines.</source>
-        <translation>Kein Knoten meldet seine Goroutinen.</translation>
-    </message>
-    <message>
         <source>No stacks of this node were read at that time.</source>
         <translation>Zu dieser Zeit wurden keine Stacks dieses Knotens gelesen.</translation>
     </message>
@@ -27657,6 +27873,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Reading the stacks…</source>
         <translation>Stacks werden gelesen…</translation>
+    </message>
+    <message>
+        <source>No node reports its goroutines. Setup says how to turn that on.</source>
+        <translation>Kein Knoten meldet seine Goroutinen. Die Einrichtung erklärt, wie Sie das einschalten.</translation>
     </message>
 </context>
 <context>

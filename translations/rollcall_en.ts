@@ -101,6 +101,16 @@
     </message>
 </context>
 <context>
+    <name>NodeFigure</name>
+    <message numerus="yes">
+        <source>of %n core(s)</source>
+        <translation>
+            <numerusform>of %n core</numerusform>
+            <numerusform>of %n cores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>NoticeBody</name>
     <message numerus="yes">
         <source>%1 · %2 of %n nodes</source>

@@ -1624,6 +1624,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Compose env file</source>
         <translation>Archivo env de Compose</translation>
     </message>
+    <message>
+        <source>Read metrics</source>
+        <translation>Lectura de métricas</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3862,6 +3866,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Clean up</source>
         <translation>Limpiar</translation>
     </message>
+    <message>
+        <source>Start a node</source>
+        <translation>Iniciar un nodo</translation>
+    </message>
+    <message>
+        <source>Take a node out of the proxy</source>
+        <translation>Sacar un nodo del proxy</translation>
+    </message>
+    <message>
+        <source>Put a node back into the proxy</source>
+        <translation>Reincorporar un nodo al proxy</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3927,10 +3943,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Sin comprobar: %1</translation>
     </message>
     <message>
-        <source>threshold reached in about %1</source>
-        <translation>alcanza el umbral en aprox. %1</translation>
-    </message>
-    <message>
         <source>no failed requests seen</source>
         <translation>no se han visto solicitudes fallidas</translation>
     </message>
@@ -3941,6 +3953,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Reading this moment…</source>
         <translation>Leyendo este momento…</translation>
+    </message>
+    <message>
+        <source>leaks %1 a minute</source>
+        <translation>fuga de %1 por minuto</translation>
     </message>
 </context>
 <context>
@@ -4217,6 +4233,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Enter a port from 1 to 65535.</source>
         <translation>Escriba un puerto de 1 a 65535.</translation>
     </message>
+    <message>
+        <source>Set MetricsSettings.Enable to true on the server, and do not publish the port: it asks for no login. Rollcall reads it over ssh, at the container&apos;s address.</source>
+        <translation>Ponga MetricsSettings.Enable en true en el servidor y no publique el puerto: no pide autenticación. Rollcall lo lee por ssh, en la dirección del contenedor.</translation>
+    </message>
+    <message>
+        <source>On the server, first set MetricsSettings.ListenAddress to 127.0.0.1 and a free port, such as 127.0.0.1:8067: it asks for no login. Then set MetricsSettings.Enable to true. Rollcall reads the port over ssh.</source>
+        <translation>En el servidor, ponga primero en MetricsSettings.ListenAddress 127.0.0.1 y un puerto libre, como 127.0.0.1:8067, porque no pide autenticación. Después ponga MetricsSettings.Enable en true. Rollcall lee el puerto por ssh.</translation>
+    </message>
+    <message>
+        <source>First enter a login in the row “Hosts, over ssh”.</source>
+        <translation>Indique primero un acceso en la fila «Hosts, por ssh».</translation>
+    </message>
 </context>
 <context>
     <name>NamedFile</name>
@@ -4322,6 +4350,41 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>%1, last known</source>
         <translation>%1, último valor</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n core(s)</source>
+        <translation>
+            <numerusform>de %n núcleo</numerusform>
+            <numerusform>de %n núcleos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>de %1</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Disco</translation>
+    </message>
+    <message>
+        <source>%1 free in %2</source>
+        <translation>%1 libres en %2</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Tiempo activo</translation>
+    </message>
+    <message>
+        <source>of the machine</source>
+        <translation>de la máquina</translation>
     </message>
 </context>
 <context>
@@ -4613,6 +4676,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Open the Guide</source>
         <translation>Abrir la Guía</translation>
+    </message>
+    <message>
+        <source>Start %1…</source>
+        <translation>Iniciar %1…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Iniciar…</translation>
     </message>
 </context>
 <context>
@@ -5244,6 +5315,34 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Why a node is down; which requests of users fail</source>
         <translation>Por qué cayó un nodo; qué solicitudes fallan</translation>
     </message>
+    <message>
+        <source>Port %1 listens on all addresses, and asks for no login</source>
+        <translation>El puerto %1 escucha en todas las direcciones y no pide autenticación</translation>
+    </message>
+    <message>
+        <source>Counted over ssh</source>
+        <translation>Se cuentan por ssh</translation>
+    </message>
+    <message>
+        <source>Counted</source>
+        <translation>Se cuentan</translation>
+    </message>
+    <message>
+        <source>No answer over ssh yet</source>
+        <translation>Aún no hay respuesta por ssh</translation>
+    </message>
+    <message>
+        <source>Needs the server&apos;s profiling port</source>
+        <translation>Necesita el puerto de perfilado del servidor</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Trends, leaks and stacks, without a licence</source>
+        <translation>Tendencias, fugas y pilas, sin licencia</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -5582,6 +5681,29 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
         <translation>Se guarda en su llavero; si no tiene, se le ofrecerá un archivo privado. Solo se envía a: %1</translation>
+    </message>
+</context>
+<context>
+    <name>TrendForecast</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>aprox. %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in %1</source>
+        <translation>alcanza el umbral en %1</translation>
+    </message>
+    <message>
+        <source>memory lasts %1</source>
+        <translation>la memoria se agota en %1</translation>
+    </message>
+    <message>
+        <source>twice as many in %1</source>
+        <translation>el doble en %1</translation>
     </message>
 </context>
 <context>
@@ -15444,10 +15566,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Una vez promovida la réplica, no se puede deshacer.</translation>
     </message>
     <message>
-        <source>A restart leaves nothing to undo.</source>
-        <translation>Un reinicio no deja nada que deshacer.</translation>
-    </message>
-    <message>
         <source>It can be rolled back step by step.</source>
         <translation>Se puede revertir paso a paso.</translation>
     </message>
@@ -21114,6 +21232,73 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Set the named values.</source>
         <translation>Establezca los valores indicados.</translation>
     </message>
+    <message>
+        <source>This leaves nothing to undo.</source>
+        <translation>Esto no deja nada que deshacer.</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute, and its memory lasts about {memorySeconds} (at least {earliestSeconds})</source>
+        <translation>las goroutines de {nodes} aumentan en {perMinute} por minuto y su memoria se agota en aprox. {memorySeconds} (no antes de {earliestSeconds})</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and double in about {doublingSeconds}</source>
+        <translation>las goroutines de {nodes} aumentan en {perMinute} por minuto y se duplican en aprox. {doublingSeconds}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so only its goroutines are counted</source>
+        <translation>
+            <numerusform>{nodes} no ofrece métricas, así que solo se cuentan sus goroutines</numerusform>
+            <numerusform>{nodes} no ofrecen métricas, así que solo se cuentan sus goroutines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Find what is growing there, and delete what is not needed, or enlarge the disk.</source>
+        <translation>Averigüe qué crece allí y borre lo que sobre, o amplíe el disco.</translation>
+    </message>
+    <message>
+        <source>at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}</source>
+        <translation>a este ritmo, el disco de {path} en {nodes} se llena en aprox. {fullSeconds}</translation>
+    </message>
+    <message>
+        <source>disk full in about {fullSeconds}</source>
+        <translation>disco lleno en aprox. {fullSeconds}</translation>
+    </message>
+    <message>
+        <source>a disk of {nodes} was filling up</source>
+        <translation>un disco de {nodes} se estaba llenando</translation>
+    </message>
+    <message>
+        <source>Put a server back into the proxy</source>
+        <translation>Reincorporar un servidor al proxy</translation>
+    </message>
+    <message>
+        <source>Start a server</source>
+        <translation>Iniciar un servidor</translation>
+    </message>
+    <message>
+        <source>Take a server out of the proxy</source>
+        <translation>Sacar un servidor del proxy</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy.</source>
+        <translation>Solo termina cuando Rollcall lo ha visto en buen estado.</translation>
+    </message>
+    <message>
+        <source>the server was killed</source>
+        <translation>el servidor se terminó a la fuerza</translation>
+    </message>
+    <message>
+        <source>the server was stopped</source>
+        <translation>el servidor se detuvo</translation>
+    </message>
+    <message>
+        <source>{nodes} was killed</source>
+        <translation>{nodes} se terminó a la fuerza</translation>
+    </message>
+    <message>
+        <source>{nodes} was stopped</source>
+        <translation>{nodes} se detuvo</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -25631,6 +25816,37 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     </message>
 </context>
 <context>
+    <name>rollcall::NodeActions</name>
+    <message>
+        <source>Logs</source>
+        <translation>Registros</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Terminal</translation>
+    </message>
+    <message>
+        <source>Take Out of Proxy…</source>
+        <translation>Sacar del proxy…</translation>
+    </message>
+    <message>
+        <source>Put Back into Proxy…</source>
+        <translation>Reincorporar al proxy…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Iniciar…</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Reiniciar…</translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL.</source>
+        <translation>No se encontró ningún terminal. Defina la variable TERMINAL.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::NodeCharts</name>
     <message>
         <source>No charts yet</source>
@@ -27576,6 +27792,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>Everything else</source>
         <translation>Todo lo demás</translation>
     </message>
+    <message>
+        <source>In %1</source>
+        <translation>En %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StackReadings</name>
@@ -27631,10 +27851,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Se ha copiado la pila.</translation>
     </message>
     <message>
-        <source>No node reports its goroutines.</source>
-        <translation>Ningún nodo informa de sus goroutines.</translation>
-    </message>
-    <message>
         <source>No stacks of this node were read at that time.</source>
         <translation>En ese momento no se leyó ninguna pila de este nodo.</translation>
     </message>
@@ -27657,6 +27873,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Reading the stacks…</source>
         <translation>Leyendo las pilas…</translation>
+    </message>
+    <message>
+        <source>No node reports its goroutines. Setup says how to turn that on.</source>
+        <translation>Ningún nodo informa de sus goroutines. La página Accesos explica cómo activarlo.</translation>
     </message>
 </context>
 <context>

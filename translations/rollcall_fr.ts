@@ -1624,6 +1624,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Compose env file</source>
         <translation>Fichier env de Compose</translation>
     </message>
+    <message>
+        <source>Read metrics</source>
+        <translation>Lecture des métriques</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3862,6 +3866,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Clean up</source>
         <translation>Nettoyer</translation>
     </message>
+    <message>
+        <source>Start a node</source>
+        <translation>Démarrer un nœud</translation>
+    </message>
+    <message>
+        <source>Take a node out of the proxy</source>
+        <translation>Retirer un nœud du proxy</translation>
+    </message>
+    <message>
+        <source>Put a node back into the proxy</source>
+        <translation>Remettre un nœud dans le proxy</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3927,10 +3943,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Non vérifié&#xa0;: %1</translation>
     </message>
     <message>
-        <source>threshold reached in about %1</source>
-        <translation>seuil atteint dans environ %1</translation>
-    </message>
-    <message>
         <source>no failed requests seen</source>
         <translation>aucune requête en échec observée</translation>
     </message>
@@ -3941,6 +3953,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Reading this moment…</source>
         <translation>Lecture de cet instant…</translation>
+    </message>
+    <message>
+        <source>leaks %1 a minute</source>
+        <translation>fuite de %1 par minute</translation>
     </message>
 </context>
 <context>
@@ -4217,6 +4233,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Enter a port from 1 to 65535.</source>
         <translation>Saisissez un port de 1 à 65535.</translation>
     </message>
+    <message>
+        <source>Set MetricsSettings.Enable to true on the server, and do not publish the port: it asks for no login. Rollcall reads it over ssh, at the container&apos;s address.</source>
+        <translation>Mettez MetricsSettings.Enable à true sur le serveur, sans publier le port : il ne demande aucune authentification. Rollcall le lit par ssh, à l’adresse du conteneur.</translation>
+    </message>
+    <message>
+        <source>On the server, first set MetricsSettings.ListenAddress to 127.0.0.1 and a free port, such as 127.0.0.1:8067: it asks for no login. Then set MetricsSettings.Enable to true. Rollcall reads the port over ssh.</source>
+        <translation>Sur le serveur, réglez d’abord MetricsSettings.ListenAddress sur 127.0.0.1 et un port libre, par exemple 127.0.0.1:8067, car il ne demande aucune authentification. Mettez ensuite MetricsSettings.Enable à true. Rollcall lit ce port par ssh.</translation>
+    </message>
+    <message>
+        <source>First enter a login in the row “Hosts, over ssh”.</source>
+        <translation>Saisissez d’abord un identifiant à la ligne « Hôtes, par ssh ».</translation>
+    </message>
 </context>
 <context>
     <name>NamedFile</name>
@@ -4322,6 +4350,41 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>%1, last known</source>
         <translation>%1, dernière valeur</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n core(s)</source>
+        <translation>
+            <numerusform>sur %n cœur</numerusform>
+            <numerusform>sur %n cœurs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Mémoire</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>sur %1</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Disque</translation>
+    </message>
+    <message>
+        <source>%1 free in %2</source>
+        <translation>%1 libres dans %2</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>En marche depuis</translation>
+    </message>
+    <message>
+        <source>of the machine</source>
+        <translation>pour la machine</translation>
     </message>
 </context>
 <context>
@@ -4613,6 +4676,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Open the Guide</source>
         <translation>Ouvrir le Guide</translation>
+    </message>
+    <message>
+        <source>Start %1…</source>
+        <translation>Démarrer %1…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Démarrer…</translation>
     </message>
 </context>
 <context>
@@ -5244,6 +5315,34 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Why a node is down; which requests of users fail</source>
         <translation>Pourquoi un nœud est en panne&#xa0;; quelles requêtes échouent</translation>
     </message>
+    <message>
+        <source>Port %1 listens on all addresses, and asks for no login</source>
+        <translation>Le port %1 écoute sur toutes les adresses, sans authentification</translation>
+    </message>
+    <message>
+        <source>Counted over ssh</source>
+        <translation>Comptées par ssh</translation>
+    </message>
+    <message>
+        <source>Counted</source>
+        <translation>Comptées</translation>
+    </message>
+    <message>
+        <source>No answer over ssh yet</source>
+        <translation>Pas encore de réponse par ssh</translation>
+    </message>
+    <message>
+        <source>Needs the server&apos;s profiling port</source>
+        <translation>Nécessite le port de profilage du serveur</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Trends, leaks and stacks, without a licence</source>
+        <translation>Tendances, fuites et piles, sans licence</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -5582,6 +5681,29 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
         <translation>Il va dans votre trousseau&#xa0;; sans trousseau, un fichier privé vous est proposé. Il n’est envoyé qu’à&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>TrendForecast</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 à %2</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>environ %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in %1</source>
+        <translation>seuil atteint dans %1</translation>
+    </message>
+    <message>
+        <source>memory lasts %1</source>
+        <translation>mémoire épuisée dans %1</translation>
+    </message>
+    <message>
+        <source>twice as many in %1</source>
+        <translation>deux fois plus dans %1</translation>
     </message>
 </context>
 <context>
@@ -15444,10 +15566,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Une fois la réplique promue, aucun retour n’est possible.</translation>
     </message>
     <message>
-        <source>A restart leaves nothing to undo.</source>
-        <translation>Un redémarrage ne laisse rien à annuler.</translation>
-    </message>
-    <message>
         <source>It can be rolled back step by step.</source>
         <translation>Un retour en arrière est possible, étape par étape.</translation>
     </message>
@@ -21114,6 +21232,73 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Set the named values.</source>
         <translation>Définissez les valeurs indiquées.</translation>
     </message>
+    <message>
+        <source>This leaves nothing to undo.</source>
+        <translation>Cela ne laisse rien à annuler.</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute, and its memory lasts about {memorySeconds} (at least {earliestSeconds})</source>
+        <translation>les goroutines augmentent de {perMinute} par minute sur {nodes}, dont la mémoire sera épuisée dans environ {memorySeconds} (pas avant {earliestSeconds})</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and double in about {doublingSeconds}</source>
+        <translation>les goroutines augmentent de {perMinute} par minute sur {nodes} et doubleront dans environ {doublingSeconds}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so only its goroutines are counted</source>
+        <translation>
+            <numerusform>{nodes} n’expose pas de métriques, seules ses goroutines sont donc comptées</numerusform>
+            <numerusform>{nodes} n’exposent pas de métriques, seules leurs goroutines sont donc comptées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Find what is growing there, and delete what is not needed, or enlarge the disk.</source>
+        <translation>Cherchez ce qui y grossit et supprimez le superflu, ou agrandissez le disque.</translation>
+    </message>
+    <message>
+        <source>at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}</source>
+        <translation>à ce rythme, le disque de {path} sur {nodes} sera plein dans environ {fullSeconds}</translation>
+    </message>
+    <message>
+        <source>disk full in about {fullSeconds}</source>
+        <translation>disque plein dans environ {fullSeconds}</translation>
+    </message>
+    <message>
+        <source>a disk of {nodes} was filling up</source>
+        <translation>un disque de {nodes} se remplissait</translation>
+    </message>
+    <message>
+        <source>Put a server back into the proxy</source>
+        <translation>Remettre un serveur dans le proxy</translation>
+    </message>
+    <message>
+        <source>Start a server</source>
+        <translation>Démarrer un serveur</translation>
+    </message>
+    <message>
+        <source>Take a server out of the proxy</source>
+        <translation>Retirer un serveur du proxy</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy.</source>
+        <translation>Ce n’est terminé que lorsque Rollcall l’a vu en bonne santé.</translation>
+    </message>
+    <message>
+        <source>the server was killed</source>
+        <translation>le serveur a été tué</translation>
+    </message>
+    <message>
+        <source>the server was stopped</source>
+        <translation>le serveur a été arrêté</translation>
+    </message>
+    <message>
+        <source>{nodes} was killed</source>
+        <translation>{nodes} a été tué</translation>
+    </message>
+    <message>
+        <source>{nodes} was stopped</source>
+        <translation>{nodes} a été arrêté</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -25631,6 +25816,37 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
 </context>
 <context>
+    <name>rollcall::NodeActions</name>
+    <message>
+        <source>Logs</source>
+        <translation>Journaux</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Terminal</translation>
+    </message>
+    <message>
+        <source>Take Out of Proxy…</source>
+        <translation>Retirer du proxy…</translation>
+    </message>
+    <message>
+        <source>Put Back into Proxy…</source>
+        <translation>Remettre dans le proxy…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Démarrer…</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Redémarrer…</translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL.</source>
+        <translation>Aucun terminal n’a été trouvé. Définissez la variable TERMINAL.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::NodeCharts</name>
     <message>
         <source>No charts yet</source>
@@ -27576,6 +27792,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>Everything else</source>
         <translation>Tout le reste</translation>
     </message>
+    <message>
+        <source>In %1</source>
+        <translation>En %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StackReadings</name>
@@ -27631,10 +27851,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>La pile a été copiée.</translation>
     </message>
     <message>
-        <source>No node reports its goroutines.</source>
-        <translation>Aucun nœud n’indique ses goroutines.</translation>
-    </message>
-    <message>
         <source>No stacks of this node were read at that time.</source>
         <translation>Aucune pile de ce nœud n’a été lue à ce moment-là.</translation>
     </message>
@@ -27657,6 +27873,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Reading the stacks…</source>
         <translation>Lecture des piles…</translation>
+    </message>
+    <message>
+        <source>No node reports its goroutines. Setup says how to turn that on.</source>
+        <translation>Aucun nœud n’indique ses goroutines. La page Accès explique comment l’activer.</translation>
     </message>
 </context>
 <context>

@@ -1619,6 +1619,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Compose env file</source>
         <translation>Compose の env ファイル</translation>
     </message>
+    <message>
+        <source>Read metrics</source>
+        <translation>メトリクスの読み取り方法</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3854,6 +3858,18 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Clean up</source>
         <translation>クリーンアップ</translation>
     </message>
+    <message>
+        <source>Start a node</source>
+        <translation>ノードの起動</translation>
+    </message>
+    <message>
+        <source>Take a node out of the proxy</source>
+        <translation>ノードをプロキシから切り離す</translation>
+    </message>
+    <message>
+        <source>Put a node back into the proxy</source>
+        <translation>ノードをプロキシに戻す</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3916,10 +3932,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>未確認: %1</translation>
     </message>
     <message>
-        <source>threshold reached in about %1</source>
-        <translation>約 %1 でしきい値に到達</translation>
-    </message>
-    <message>
         <source>no failed requests seen</source>
         <translation>失敗したリクエストは見られません</translation>
     </message>
@@ -3930,6 +3942,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Reading this moment…</source>
         <translation>この時点を読み込み中…</translation>
+    </message>
+    <message>
+        <source>leaks %1 a minute</source>
+        <translation>毎分 %1 個リーク</translation>
     </message>
 </context>
 <context>
@@ -4205,6 +4221,18 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Enter a port from 1 to 65535.</source>
         <translation>1 から 65535 のポートを入力してください。</translation>
     </message>
+    <message>
+        <source>Set MetricsSettings.Enable to true on the server, and do not publish the port: it asks for no login. Rollcall reads it over ssh, at the container&apos;s address.</source>
+        <translation>サーバーで MetricsSettings.Enable を true にします。このポートには認証がないため、公開しないでください。Rollcall は ssh 経由でコンテナーのアドレスから読み取ります。</translation>
+    </message>
+    <message>
+        <source>On the server, first set MetricsSettings.ListenAddress to 127.0.0.1 and a free port, such as 127.0.0.1:8067: it asks for no login. Then set MetricsSettings.Enable to true. Rollcall reads the port over ssh.</source>
+        <translation>このポートには認証がないため、まずサーバーで MetricsSettings.ListenAddress を 127.0.0.1 と空いているポート（例: 127.0.0.1:8067）に設定します。次に MetricsSettings.Enable を true にします。Rollcall は ssh 経由で読み取ります。</translation>
+    </message>
+    <message>
+        <source>First enter a login in the row “Hosts, over ssh”.</source>
+        <translation>先に「ホスト（ssh）」の行でログインを入力してください。</translation>
+    </message>
 </context>
 <context>
     <name>NamedFile</name>
@@ -4310,6 +4338,40 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>%1, last known</source>
         <translation>%1（最終値）</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n core(s)</source>
+        <translation>
+            <numerusform>%n コア</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>メモリ</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>全体 %1</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>ディスク</translation>
+    </message>
+    <message>
+        <source>%1 free in %2</source>
+        <translation>%2 の空き %1</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>稼働時間</translation>
+    </message>
+    <message>
+        <source>of the machine</source>
+        <translation>マシン全体</translation>
     </message>
 </context>
 <context>
@@ -4594,6 +4656,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Open the Guide</source>
         <translation>ガイドを開く</translation>
+    </message>
+    <message>
+        <source>Start %1…</source>
+        <translation>%1 を起動…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>起動…</translation>
     </message>
 </context>
 <context>
@@ -5225,6 +5295,34 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Why a node is down; which requests of users fail</source>
         <translation>ノード停止の理由と、失敗したリクエスト</translation>
     </message>
+    <message>
+        <source>Port %1 listens on all addresses, and asks for no login</source>
+        <translation>ポート %1 はすべてのアドレスで待ち受けており、認証がありません</translation>
+    </message>
+    <message>
+        <source>Counted over ssh</source>
+        <translation>ssh 経由で計測中</translation>
+    </message>
+    <message>
+        <source>Counted</source>
+        <translation>計測中</translation>
+    </message>
+    <message>
+        <source>No answer over ssh yet</source>
+        <translation>ssh 経由の応答はまだありません</translation>
+    </message>
+    <message>
+        <source>Needs the server&apos;s profiling port</source>
+        <translation>サーバーのプロファイリング用ポートが必要です</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine</translation>
+    </message>
+    <message>
+        <source>Trends, leaks and stacks, without a licence</source>
+        <translation>推移、リーク、スタック（ライセンス不要）</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -5559,6 +5657,29 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
         <translation>キーチェーンに保存されます。ない場合は非公開ファイルに保存できます。送信先は次のみです: %1</translation>
+    </message>
+</context>
+<context>
+    <name>TrendForecast</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1〜%2</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>約 %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in %1</source>
+        <translation>%1 でしきい値に到達</translation>
+    </message>
+    <message>
+        <source>memory lasts %1</source>
+        <translation>%1 でメモリが枯渇</translation>
+    </message>
+    <message>
+        <source>twice as many in %1</source>
+        <translation>%1 で倍増</translation>
     </message>
 </context>
 <context>
@@ -15242,10 +15363,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>レプリカの昇格後は元に戻せません。</translation>
     </message>
     <message>
-        <source>A restart leaves nothing to undo.</source>
-        <translation>再起動では元に戻すものはありません。</translation>
-    </message>
-    <message>
         <source>It can be rolled back step by step.</source>
         <translation>1ステップずつロールバックできます。</translation>
     </message>
@@ -20877,6 +20994,72 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Set the named values.</source>
         <translation>指定した値を設定します。</translation>
     </message>
+    <message>
+        <source>This leaves nothing to undo.</source>
+        <translation>元に戻すものはありません。</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute, and its memory lasts about {memorySeconds} (at least {earliestSeconds})</source>
+        <translation>{nodes}のgoroutineが毎分{perMinute}個増えており、約{memorySeconds}（早くて{earliestSeconds}）でメモリが枯渇します</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and double in about {doublingSeconds}</source>
+        <translation>{nodes}のgoroutineが毎分{perMinute}個増えており、約{doublingSeconds}で倍増します</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so only its goroutines are counted</source>
+        <translation>
+            <numerusform>{nodes}がメトリクスを提供していないため、goroutineの数のみ計測します</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Find what is growing there, and delete what is not needed, or enlarge the disk.</source>
+        <translation>何が増えているかを調べて不要なものを削除するか、ディスクを拡張します。</translation>
+    </message>
+    <message>
+        <source>at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}</source>
+        <translation>このペースでは、{nodes}の{path}のディスクは約{fullSeconds}で満杯になります</translation>
+    </message>
+    <message>
+        <source>disk full in about {fullSeconds}</source>
+        <translation>約{fullSeconds}でディスクが満杯</translation>
+    </message>
+    <message>
+        <source>a disk of {nodes} was filling up</source>
+        <translation>{nodes}のディスクの空きが減り続けました</translation>
+    </message>
+    <message>
+        <source>Put a server back into the proxy</source>
+        <translation>サーバーをプロキシに再組み込み</translation>
+    </message>
+    <message>
+        <source>Start a server</source>
+        <translation>サーバーの起動</translation>
+    </message>
+    <message>
+        <source>Take a server out of the proxy</source>
+        <translation>サーバーをプロキシから切り離し</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it healthy.</source>
+        <translation>Rollcall が正常であることを確認した時点で完了します。</translation>
+    </message>
+    <message>
+        <source>the server was killed</source>
+        <translation>サーバーが強制終了されました</translation>
+    </message>
+    <message>
+        <source>the server was stopped</source>
+        <translation>サーバーが停止されました</translation>
+    </message>
+    <message>
+        <source>{nodes} was killed</source>
+        <translation>{nodes}が強制終了されました</translation>
+    </message>
+    <message>
+        <source>{nodes} was stopped</source>
+        <translation>{nodes}が停止されました</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -25382,6 +25565,37 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     </message>
 </context>
 <context>
+    <name>rollcall::NodeActions</name>
+    <message>
+        <source>Logs</source>
+        <translation>ログ</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>ターミナル</translation>
+    </message>
+    <message>
+        <source>Take Out of Proxy…</source>
+        <translation>プロキシから切り離す…</translation>
+    </message>
+    <message>
+        <source>Put Back into Proxy…</source>
+        <translation>プロキシに戻す…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>起動…</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>再起動…</translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL.</source>
+        <translation>ターミナルが見つかりません。変数 TERMINAL を設定してください。</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::NodeCharts</name>
     <message>
         <source>No charts yet</source>
@@ -27323,6 +27537,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>Everything else</source>
         <translation>その他</translation>
     </message>
+    <message>
+        <source>In %1</source>
+        <translation>%1 間の増減</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StackReadings</name>
@@ -27378,10 +27596,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>スタックをコピーしました。</translation>
     </message>
     <message>
-        <source>No node reports its goroutines.</source>
-        <translation>goroutine を報告しているノードはありません。</translation>
-    </message>
-    <message>
         <source>No stacks of this node were read at that time.</source>
         <translation>その時点では、このノードのスタックは読み取られていません。</translation>
     </message>
@@ -27404,6 +27618,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Reading the stacks…</source>
         <translation>スタックを読み取り中…</translation>
+    </message>
+    <message>
+        <source>No node reports its goroutines. Setup says how to turn that on.</source>
+        <translation>goroutine を報告しているノードはありません。有効にする方法はセットアップにあります。</translation>
     </message>
 </context>
 <context>

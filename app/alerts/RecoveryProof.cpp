@@ -42,6 +42,7 @@ const char *witnessOf(ShownIn shownIn)
     case ShownIn::Licence:
         return "the licence";
     case ShownIn::Metrics:
+    case ShownIn::Machine:
         return "the figures";
     case ShownIn::Canary:
         return "the test messages";

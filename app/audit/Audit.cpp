@@ -100,13 +100,16 @@ std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &an
 std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
                                const Wording &wording, const QString &node)
 {
-    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 13> Procedures{{
+    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 16> Procedures{{
         {"upgrade"_L1, Upgrade},
         {"upgrade-with-downtime"_L1, UpgradeWithDowntime},
         {"config-change"_L1, ConfigChange},
         {"add-node"_L1, AddNode},
         {"remove-node"_L1, RemoveNode},
         {"restart"_L1, Restart},
+        {"start"_L1, Capture},
+        {"drain"_L1, Restart},
+        {"undrain"_L1, Capture},
         {"maintain"_L1, Restart},
         {"config-repair"_L1, Restart},
         {"capture"_L1, Capture},

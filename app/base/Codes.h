@@ -94,6 +94,7 @@ enum class Family {
     CODE(Load, ClusterOverloaded, "cluster.overloaded")                                                                \
     CODE(Load, ActivityFailing, "activity.failing")                                                                    \
     CODE(Load, ActivitySlow, "activity.slow")                                                                          \
+    CODE(Load, NodeDiskFilling, "node.disk_filling")                                                                   \
     CODE(Delivery, DeliveryFailed, "delivery.failed")                                                                  \
     CODE(Delivery, DeliverySlow, "delivery.slow")                                                                      \
     CODE(Database, DatabaseUnreachable, "database.unreachable")                                                        \

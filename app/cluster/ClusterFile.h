@@ -58,6 +58,7 @@ struct MetricsSettings
     bool enabled = true;
     int port = 8067;
     QString path = QStringLiteral("/metrics");
+    QString via = {}; ///< `ssh`: the port is reached from the node's machine; otherwise directly
     bool operator==(const MetricsSettings &) const = default;
 };
 

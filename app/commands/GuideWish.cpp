@@ -118,7 +118,8 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
     }
     if (!takes(kind, wish.subjects))
         return usageError(
-            u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node and "
+            u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node, start, "
+            u"drain, undrain and "
             u"database-failover one NAME, restore one BACKUP, clean-up any ITEMs, restart and maintain one NAME or "
             u"none, and the "
             "other procedures nothing"_s);

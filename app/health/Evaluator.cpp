@@ -237,8 +237,12 @@ std::vector<Recheck> Evaluator::takeRechecks()
 
 void Evaluator::rememberGoroutines(TargetId target, std::span<const GoroutineTracker::Remembered> values)
 {
+    if (values.empty())
+        return;
+    GoroutineTracker &past = m->targets[target.index()].goroutines.made();
     for (const GoroutineTracker::Remembered &value : values)
-        m->targets[target.index()].goroutines.made().remember(value);
+        past.remember(value);
+    past.resume(values);
 }
 
 const GoroutineTracker *Evaluator::goroutines(TargetId target) const

@@ -160,6 +160,27 @@ void addProcess(CommandList &list, const HostMachine &machine)
         u"df --output=source,pcent,file %1; df --output=source,ipcent,file %1"_s.arg(profile.host.folders.join(u' ')));
 }
 
+void addFigures(CommandList &list, const HostMachine &machine)
+{
+    const ProductProfile &profile = profileOf(machine.product);
+    if (profile.isAnyServer && machine.install.service == machine.product)
+        return;
+    const QMap<QString, QString> &reading = Operations::ofService(machine.install).reading;
+    const bool isContainer = machine.install.kind == InstallSettings::Kind::Docker;
+    const QString folders = isContainer ? u"/var/lib/docker"_s : u"{path} {data} "_s + profile.host.folders.join(u' ');
+    list.add(FiguresCommand, u"CPU, memory, disks and uptime"_s,
+             uR"-(head -n 1 /proc/stat; echo "Uptime $(cat /proc/uptime)"; echo "Cores $(nproc)"; )-"
+             uR"(grep -E "^Mem(Total|Available):" /proc/meminfo; timeout 5 df -Pk / %1 2>/dev/null; true)"_s.arg(
+                 folders.trimmed()));
+    // It prints something without version 2 of control groups too, so that root is not tried for that.
+    list.add(MemoryCommand, u"the memory that the server uses, and its limit"_s,
+             uR"-(p=%1; [ -e "$p/cgroup" ] && echo Running && )-"
+             uR"-(cd "/sys/fs/cgroup$(sed -n "s/^0:://p" "$p/cgroup")" && )-"
+             uR"(grep -sH . memory.max && grep "^anon " memory.stat; true)"_s.arg(reading.value(u"process"_s)));
+    if (isContainer)
+        list.add(AddressCommand, u"the address of its container"_s, reading.value(u"address"_s));
+}
+
 void addOwnServices(CommandList &list, const ProductProfile &profile)
 {
     addOwnStatus(list, profile.name + u"-status"_s, profile);
@@ -386,6 +407,7 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
              uR"(echo "Oldest=$o" && echo "$k" | grep "Killed process" | tail -n 1)"_s.arg(
                  u"{sudo}journalctl _TRANSPORT=kernel -q --no-pager -o short-unix"));
     addProcess(list, machine);
+    addFigures(list, machine);
     if (profileOf(machine.product).hasSettingsAudit) {
         list.add(u"variables"_s, u"the names of the server's environment variables, without values"_s,
                  uR"({sudo}grep -zoE "^(MM_[A-Z0-9_]+|PATH)=" %1/environ)"_s.arg(

@@ -72,6 +72,10 @@ inline constexpr QLatin1StringView ZoneCommand{"recent-zone"};
 std::vector<HostCommand> inspectionCommands(const HostMachine &machine);
 /// The one among them that tries the way from a proxy to the nodes, without the prefix.
 inline constexpr QLatin1StringView WayCommand{"way"};
+/// Those that give the machine's figures, and the memory of the service. They run with the ends of the logs.
+inline constexpr QLatin1StringView FiguresCommand{"figures"}, MemoryCommand{"own-memory"};
+/// The one that prints the addresses of the node's container.
+inline constexpr QLatin1StringView AddressCommand{"address"};
 /// The beginning of their names.
 inline constexpr QLatin1StringView InspectionPrefix{"inspect-"};
 

@@ -35,9 +35,7 @@ QString terminalScript(const std::vector<TerminalCommand> &commands, const QStri
     return shellLine(shown << prompt) + u"; read -r _"_s + steps + u"; exec \"${SHELL:-sh}\""_s;
 }
 
-} // namespace
-
-bool openInTerminal(const std::vector<TerminalCommand> &commands, const QString &prompt)
+bool startTerminal(const QString &script, const QProcessEnvironment &environment)
 {
     // What precedes the command, where it is not `-e`.
     const QMap<QString, QStringList> options{{u"xdg-terminal-exec"_s, {}},
@@ -47,18 +45,34 @@ bool openInTerminal(const std::vector<TerminalCommand> &commands, const QString 
                                              {u"mate-terminal"_s, {u"-x"_s}}};
     QStringList names{qEnvironmentVariable("TERMINAL"), u"xdg-terminal-exec"_s, u"x-terminal-emulator"_s, u"konsole"_s};
     names << options.keys() << u"xterm"_s;
-    const bool runsHere = std::ranges::any_of(
-        commands, [](const TerminalCommand &each) { return each.remote.login == RemoteCommand::Here; });
     for (const QString &name : std::as_const(names)) {
         QProcess terminal;
         terminal.setProgram(name.isEmpty() ? name : QStandardPaths::findExecutable(name));
-        terminal.setProcessEnvironment(runsHere ? userEnvironment() : childEnvironment());
-        terminal.setArguments(options.value(QFileInfo(name).fileName(), {u"-e"_s})
-                              << u"sh"_s << u"-c"_s << terminalScript(commands, prompt));
+        terminal.setProcessEnvironment(environment);
+        terminal.setArguments(options.value(QFileInfo(name).fileName(), {u"-e"_s}) << u"sh"_s << u"-c"_s << script);
         if (!terminal.program().isEmpty() && terminal.startDetached())
             return true;
     }
     return false;
+}
+
+} // namespace
+
+bool openInTerminal(const std::vector<TerminalCommand> &commands, const QString &prompt)
+{
+    const bool runsHere = std::ranges::any_of(
+        commands, [](const TerminalCommand &each) { return each.remote.login == RemoteCommand::Here; });
+    return startTerminal(terminalScript(commands, prompt), runsHere ? userEnvironment() : childEnvironment());
+}
+
+bool openLoginInTerminal(const QString &login, const QString &jumpHost)
+{
+    QStringList ssh{u"ssh"_s};
+    if (!jumpHost.isEmpty())
+        ssh << u"-J"_s << jumpHost;
+    // If ssh itself fails, its reason stays on the screen.
+    return startTerminal(shellLine(ssh << sshDestination(login)) + u"; [ $? != 255 ] || read -r _"_s,
+                         childEnvironment());
 }
 
 } // namespace rollcall

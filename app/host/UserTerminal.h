@@ -17,5 +17,7 @@ struct TerminalCommand
 /// Opens the user's terminal, which shows the commands and `prompt`, and after Enter runs them over ssh up to the first
 /// failure. ssh and sudo can ask for passwords there. Returns false if no terminal could be started.
 bool openInTerminal(const std::vector<TerminalCommand> &commands, const QString &prompt);
+/// The same with a shell on that machine.
+bool openLoginInTerminal(const QString &login, const QString &jumpHost);
 
 } // namespace rollcall

@@ -64,6 +64,16 @@ QStringList sshDestination(const QString &login)
     return (host.port.isEmpty() ? QStringList() : QStringList{u"-p"_s, host.port}) << u"--"_s << host.destination;
 }
 
+QStringList jumpOptions(const QString &program, const QString &jumpHost, const QStringList &extra)
+{
+    if (jumpHost.isEmpty())
+        return {};
+    // As with -J, but an ssh started by that would not get these options and could prompt.
+    const auto line = [](const QStringList &words) { return shellLine(words).replace(u'%', u"%%"_s); };
+    return {u"-o"_s, u"ProxyCommand="_s + line(QStringList{program} + quietSshOptions()) + u" -W '[%h]:%p' "_s +
+                         line(extra + sshDestination(jumpHost))};
+}
+
 QStringList remoteShellArguments(const QString &program, const QString &login, const QString &jumpHost,
                                  const QStringList &extra)
 {
@@ -71,14 +81,7 @@ QStringList remoteShellArguments(const QString &program, const QString &login, c
     // The user's configuration may have these for interactive use.
     for (const QString &option : {u"ClearAllForwardings=yes"_s, u"RemoteCommand=none"_s, u"Compression=yes"_s})
         all << u"-o"_s << option;
-    if (!jumpHost.isEmpty()) {
-        // As with -J, but an ssh started by that would not get these options and could prompt.
-        const auto line = [](const QStringList &words) { return shellLine(words).replace(u'%', u"%%"_s); };
-        all << u"-o"_s
-            << u"ProxyCommand="_s + line(QStringList{program} + quietSshOptions()) + u" -W '[%h]:%p' "_s +
-                   line(extra + sshDestination(jumpHost));
-    }
-    return all << extra << sshDestination(login) << u"sh"_s;
+    return all << jumpOptions(program, jumpHost, extra) << extra << sshDestination(login) << u"sh"_s;
 }
 
 SshFailure readSshFailure(const QByteArray &errors)

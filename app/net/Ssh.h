@@ -15,6 +15,8 @@ namespace rollcall {
 /// rest, such as keys and known hosts, is the user's configuration.
 QStringList quietSshOptions();
 
+/// The options with which `program` goes through `jumpHost` without ever prompting; none if that is empty.
+QStringList jumpOptions(const QString &program, const QString &jumpHost, const QStringList &extra);
 /// The arguments with which `program` runs `sh` on `login` without ever prompting. `login` and `jumpHost` (empty: none)
 /// must satisfy isJumpHost(). `extra` goes before each host.
 QStringList remoteShellArguments(const QString &program, const QString &login, const QString &jumpHost,

@@ -33,7 +33,7 @@ SshTunnel::SshTunnel(Clock &clock, QString jumpHost, Options options, QObject *p
       m_clock(clock),
       m_jumpHost(std::move(jumpHost)),
       m_options(std::move(options)),
-      m_ssh(clock, {.route = {.login = m_jumpHost, .isUrgent = true},
+      m_ssh(clock, {.route = {.login = m_jumpHost, .jumpHost = m_options.through, .isUrgent = true},
                     .program = m_options.program,
                     .firstDeadline = m_options.readyWithin,
                     .firstPause = m_options.firstBackOff,
@@ -89,7 +89,8 @@ QStringList SshTunnel::arguments() const
     // tick() checks that. ClearAllForwardings would remove it too.
     for (const QString &option : {u"ExitOnForwardFailure=no"_s, u"StreamLocalBindMask=0177"_s})
         all << u"-o"_s << option;
-    return all + m_options.extraArguments + sshDestination(m_jumpHost);
+    return all + jumpOptions(m_options.program, m_options.through, m_options.extraArguments) +
+           m_options.extraArguments + sshDestination(m_jumpHost);
 }
 
 void SshTunnel::launch(bool isAskedFor)

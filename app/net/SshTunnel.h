@@ -35,6 +35,7 @@ public:
         Milliseconds readyWithin{20000}; ///< after this time the attempt counts as failed
         Milliseconds firstBackOff{1000}; ///< doubles with each failure
         Milliseconds longestBackOff{60000};
+        QString through = {}; ///< another jump host, on the way to this one
     };
 
     SshTunnel(Clock &clock, QString jumpHost, Options options, QObject *parent = nullptr);

@@ -95,6 +95,24 @@ View threadFrame(View line, View firstWord)
     return name.substr(name.find_last_of("/\"") + 1);
 }
 
+/// The file with its folder, and the line. The rest of the path tells only where the program was built.
+View goSourceIn(View line)
+{
+    const std::size_t suffix = line.rfind(".go:");
+    if (suffix == Nowhere)
+        return {};
+    const View path = lastWord(line.substr(0, line.find_first_not_of("0123456789", suffix + 4)));
+    const std::size_t file = path.rfind('/');
+    return file == Nowhere || file == 0 ? path : path.substr(path.rfind('/', file - 1) + 1);
+}
+
+View javaSourceIn(View line)
+{
+    const View inside = line.substr(line.rfind('(') + 1);
+    const View source = inside.substr(0, inside.find(')'));
+    return holds(source, ":") ? source.substr(source.rfind('/') + 1) : View();
+}
+
 View threadStateIn(View text)
 {
     for (const View state : {"RUNNABLE", "BLOCKED", "TIMED_WAITING", "WAITING"}) {
@@ -145,6 +163,7 @@ void DumpReader::takeLine(Line line)
         if (m_frames == 0 && m_strayLines == 0 && !m_isAfterCall)
             --m_order;
         m_dump.isPartial |= !std::exchange(m_isAfterCall, false);
+        takeSource(goSourceIn(line));
     } else if (takeFrame(line)) {
         m_strayLines = 0;
     } else if (isGo && holds(line, "created by ")) {
@@ -177,6 +196,7 @@ bool DumpReader::takeFrame(Line line)
     m_isAfterCall |= m_form == Form::Goroutine && !name.empty();
     if (!holds(name, "."))
         return false;
+    takeSource({});
     if (m_dump.isJava && name.starts_with("java.lang.") && name.ends_with("Thread.run"))
         m_order += m_frames > 0 ? 1 : -1;
     if (m_form == Form::Deadlock) {
@@ -188,8 +208,18 @@ bool DumpReader::takeFrame(Line line)
     } else if (m_frames < MostFrames) {
         ++m_frames;
         m_stack.append(name).push_back('\n');
+        m_lacksSource = true;
+        if (m_form != Form::Goroutine)
+            takeSource(m_dump.isJava ? javaSourceIn(line) : goSourceIn(line));
     }
     return true;
+}
+
+void DumpReader::takeSource(Line source)
+{
+    constexpr std::size_t Longest = 120;
+    if (std::exchange(m_lacksSource, false))
+        m_one.sources.append(source.substr(0, Longest)).push_back('\n');
 }
 
 /// `13 @ 0x48e36e`, or `goroutine 17 [chan receive, 5 minutes, locked to thread]:`
@@ -322,10 +352,14 @@ void DumpReader::close()
             m_stack += '\n';
         if ((m_tallies.size() >= MostGroups || m_bytes >= MostStackBytes) && !m_tallies.contains(m_stack)) {
             m_stack.clear();
+            m_one.sources.clear();
             m_dump.isPartial = true;
         }
         Tally &tally = m_tallies[m_stack];
-        m_bytes += tally.count == 0 ? m_stack.size() : 0;
+        if (tally.count == 0) {
+            m_bytes += m_stack.size() + m_one.sources.size();
+            tally.sources = std::move(m_one.sources);
+        }
         tally.count += m_one.count;
         tally.minutes = std::max(tally.minutes, m_one.minutes);
         tally.longWaiters += m_one.minutes >= 2 ? 1 : 0;
@@ -342,7 +376,7 @@ void DumpReader::close()
     m_stack.clear();
     m_runtimeFrame.clear();
     m_frames = m_strayLines = 0;
-    m_isAfterCall = false;
+    m_isAfterCall = m_lacksSource = false;
 }
 
 StackDump DumpReader::finish()
@@ -361,7 +395,8 @@ StackDump DumpReader::finish()
         const QString state = decoded(tally.state);
         m_dump.groups.push_back({tally.count, stack, productFunctionOf(stack, m_dump.isJava),
                                  &placeKindOf(stack, state, m_dump.isJava), state,
-                                 tally.minutes < 0 ? std::nullopt : std::optional(tally.minutes), tally.longWaiters});
+                                 tally.minutes < 0 ? std::nullopt : std::optional(tally.minutes), tally.longWaiters,
+                                 decoded(tally.sources).split(u'\n').mid(0, stack.size())});
     }
     std::ranges::sort(m_dump.groups, [](const StackGroup &a, const StackGroup &b) {
         return a.count != b.count ? a.count > b.count : a.stack < b.stack;

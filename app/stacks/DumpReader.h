@@ -36,10 +36,12 @@ private:
         int minutes = -1;
         int longWaiters = 0;
         std::string state;
-        int lead = 0; ///< of `state` in a majority vote
+        std::string sources; ///< one line for each function
+        int lead = 0;        ///< of `state` in a majority vote
     };
 
     bool takeFrame(Line line);
+    void takeSource(Line source);
     bool takeGoHeader(Line line);
     bool takeJavaLine(Line line);
     void takeMarker(Line line);
@@ -68,6 +70,7 @@ private:
     std::string m_stack;
     std::string m_runtimeFrame; ///< stands for a stack that has no other
     int m_frames = 0;
+    bool m_lacksSource = false; ///< the last line of `m_stack` has none yet
     bool m_isAfterCall = false; ///< Go prints its file next
     int m_strayLines = 0;
 };

@@ -17,6 +17,8 @@ QJsonObject DumpSummary::toJson() const
         json.insert(u"places", places);
         json.insert(u"peer", peer);
     }
+    if (beforeAt.isValid())
+        json.insert(u"beforeAt", beforeAt.toString(Qt::ISODate));
     if (failure)
         json.insert(u"failure", *failure);
     return json;
@@ -29,6 +31,7 @@ DumpSummary DumpSummary::fromJson(const QJsonObject &json)
             .perWebSocket = json[u"perWebSocket"].toInt(),
             .places = json[u"places"].toArray(),
             .at = QDateTime::fromString(json[u"at"].toString(), Qt::ISODate),
+            .beforeAt = QDateTime::fromString(json[u"beforeAt"].toString(), Qt::ISODate),
             .peer = json[u"peer"].toString(),
             .failure = json.contains(u"failure") ? std::optional(json[u"failure"].toString()) : std::nullopt};
 }

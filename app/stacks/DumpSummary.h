@@ -15,10 +15,11 @@ struct DumpSummary
     int total = 0;
     int ofWebSockets = 0;
     int perWebSocket = 0; ///< 0: the dump does not show it
-    /// The most telling first. Each is a placeEvidence() with `stack`, `excess` and `lasting` (stuck in both dumps).
+    /// The most telling first. See listedPlaces().
     QJsonArray places = {};
     QDateTime at = {};
-    QString peer = {}; ///< that it was compared with
+    QDateTime beforeAt = {}; ///< of the dump that the places' `before` is from
+    QString peer = {};       ///< that it was compared with
     bool isPartial = false;
     std::optional<QString> failure = {}; ///< of the last attempt; empty if the node has no pprof address
 

@@ -159,6 +159,31 @@ bool holdsUpStop(const WaitPlace &place, const StackDump &dump)
            });
 }
 
+std::vector<WaitPlace> oneForEachKind(const std::vector<WaitPlace> &places)
+{
+    const auto add = [](std::optional<int> &sum, std::optional<int> more) {
+        sum = sum && more ? std::optional(*sum + *more) : std::nullopt;
+    };
+    std::vector<WaitPlace> rows;
+    for (const WaitPlace &place : places) {
+        const auto row = place.isExcess || place.kind->isGeneral
+                             ? rows.end()
+                             : std::ranges::find_if(rows, [&place](const auto &each) {
+                                   return each.kind == place.kind && !each.isExcess;
+                               });
+        if (row == rows.end()) {
+            rows.push_back(place);
+            continue;
+        }
+        row->count += place.count;
+        add(row->before, place.before);
+        add(row->peer, place.peer);
+    }
+    const auto usual = std::ranges::find(rows, false, &WaitPlace::isExcess);
+    std::ranges::stable_sort(usual, rows.end(), std::greater(), &WaitPlace::count);
+    return rows;
+}
+
 } // namespace
 
 std::vector<WaitPlace> placesOf(const StackDump &dump, const DumpBaseline &baseline)
@@ -230,26 +255,44 @@ std::vector<QJsonObject> stuckEvidence(const std::vector<StackDump> &dumps)
     return all;
 }
 
+QJsonArray listedPlaces(const StackDump &dump, const std::vector<WaitPlace> &places, qsizetype most)
+{
+    constexpr qsizetype MostFrames = 32;
+    QJsonArray listed;
+    for (const WaitPlace &place : oneForEachKind(places)) {
+        QJsonObject json = placeEvidence(dump, place);
+        if (place.before)
+            json.insert(u"before", *place.before);
+        json.insert(u"stack", QJsonArray::fromStringList(place.stack.mid(0, MostFrames)));
+        json.insert(u"sources", QJsonArray::fromStringList(place.sources.mid(0, MostFrames)));
+        json.insert(u"excess", place.isExcess);
+        json.insert(u"lasting", place.isStuck && place.before >= (place.kind->many > 0 ? place.kind->many : Crowd));
+        listed.append(json);
+        if (listed.size() == most)
+            break;
+    }
+    return listed;
+}
+
+QString placeKeyOf(const QJsonObject &listed)
+{
+    const QString kind = listed[u"place"].toString();
+    const bool isOfKind = !listed[u"excess"].toBool() && !placeKindNamed(kind).isGeneral;
+    return isOfKind ? kind : QString(kind + u' ' + listed[u"function"].toString());
+}
+
 DumpSummary dumpSummary(const StackDump &dump, const DumpBaseline &baseline)
 {
     constexpr qsizetype MostPlaces = 6;
-    constexpr qsizetype MostFrames = 32;
-    QJsonArray places;
+    const std::vector<WaitPlace> places = placesOf(dump, baseline);
     int ofWebSockets = 0;
     int perWebSocket = 0;
-    for (const WaitPlace &place : placesOf(dump, baseline)) {
+    for (const WaitPlace &place : places) {
         ofWebSockets += place.isOfWebSockets ? place.count : 0;
         perWebSocket += isOnePerWebSocket(place, baseline.websockets.value_or(0)) ? 1 : 0;
-        if (places.size() == MostPlaces)
-            continue;
-        QJsonObject json = placeEvidence(dump, place);
-        json.insert(u"stack", QJsonArray::fromStringList(place.stack.mid(0, MostFrames)));
-        json.insert(u"excess", place.isExcess);
-        json.insert(u"lasting", place.isStuck && place.before >= (place.kind->many > 0 ? place.kind->many : Crowd));
-        places.append(json);
     }
     // A reader and a writer; one alone is a coincidence.
-    return {dump.total, ofWebSockets, perWebSocket >= 2 ? perWebSocket : 0, places};
+    return {dump.total, ofWebSockets, perWebSocket >= 2 ? perWebSocket : 0, listedPlaces(dump, places, MostPlaces)};
 }
 
 } // namespace rollcall

@@ -36,6 +36,12 @@ QJsonObject placeEvidence(const StackDump &dump, const WaitPlace &place);
 /// `holder` of their lock, and whether the server is `stopping`. `dumps` are of one process, oldest first.
 std::vector<QJsonObject> stuckEvidence(const std::vector<StackDump> &dumps);
 
+/// The first of these places as placeEvidence(), with `before`, `stack`, `sources`, `excess` and `lasting` (stuck in
+/// both dumps). Those of one kind are added up, unless they are in excess or only their function tells what they do.
+QJsonArray listedPlaces(const StackDump &dump, const std::vector<WaitPlace> &places, qsizetype most);
+/// What identifies one of them from dump to dump.
+QString placeKeyOf(const QJsonObject &listed);
+
 /// With the first few places.
 DumpSummary dumpSummary(const StackDump &dump, const DumpBaseline &baseline);
 

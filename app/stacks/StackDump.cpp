@@ -18,6 +18,7 @@ void cleanTexts(StackDump &dump, const std::function<QString(const QString &)> &
     };
     for (StackGroup &group : dump.groups) {
         std::ranges::for_each(group.stack, change);
+        std::ranges::for_each(group.sources, change);
         change(group.function);
         change(group.state);
     }

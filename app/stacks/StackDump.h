@@ -18,6 +18,7 @@ struct StackGroup
     QString state;                  ///< of most of them; empty: the dump does not say
     std::optional<int> waitMinutes; ///< the longest wait; absent: the dump does not say
     int longWaiters = 0;            ///< how many have waited for two minutes or more
+    QStringList sources = {};       ///< `rpc/client.go:321` for each of `stack`, of its first member; may be empty
 };
 
 /// All goroutines or threads of one process.

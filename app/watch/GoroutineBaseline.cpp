@@ -76,11 +76,34 @@ bool looksLikeLeak(const SeriesAnswer &all, const SeriesLine &own, const SeriesP
     return balance > 0 || (rules.goroutineThreshold && point.mean >= *rules.goroutineThreshold);
 }
 
+/// A leak that the last watch reported until its end has its forecast at once.
+void resumeClimbs(const std::shared_ptr<const Reading> &reading)
+{
+    SeriesQuery query{{}, reading->utc - 3 * step, reading->utc};
+    for (const ToldClimb &climb : reading->told) {
+        const SeriesKey key{climb.node, figures::Goroutines};
+        if (climb.to > query.from && !std::ranges::contains(query.keys, key))
+            query.keys.push_back(key);
+    }
+    if (query.keys.empty())
+        return;
+    const auto resume = [reading](SeriesAnswer &&answer) {
+        for (const SeriesLine &line : answer.lines) {
+            std::vector<GoroutineTracker::Remembered> values;
+            values.reserve(line.points.size());
+            for (const SeriesPoint &point : line.points)
+                values.push_back({point.at, point.mean, false, true});
+            reading->watch.rememberGoroutines(line.key.target, values);
+        }
+    };
+    reading->series.read(std::move(query), resume).keepIn(&reading->watch);
+}
+
 void rememberBatch(const std::shared_ptr<const Reading> &reading, std::size_t from)
 {
     const std::vector<SeriesKey> &keys = reading->keys;
     if (from >= keys.size())
-        return;
+        return resumeClimbs(reading);
     const auto first = keys.begin() + static_cast<std::ptrdiff_t>(from);
     const std::size_t count = std::min(batch, keys.size() - from);
     SeriesQuery query{{first, first + static_cast<std::ptrdiff_t>(count)},

@@ -428,6 +428,10 @@ void LogTails::judge()
         return reading.visit.then([this] { judge(); });
     std::map<QString, LogFact::Status> &results = reading.fetch.results;
     const ClusterFile &file = m_watch.file();
+    for (const auto &[name, output] : reading.fetch.figures.asKeyValueRange()) {
+        if (const std::optional<MachineFact> fact = m_nodes[name].machine.take(output, m_clock.utc()))
+            m_runner.tell(name, *fact);
+    }
     for (const QString &name : std::as_const(reading.byHost)) {
         if (file.kubernetes || reading.fetch.reached.contains(name))
             m_runner.noteRefusal(*this, name,

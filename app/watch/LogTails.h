@@ -6,6 +6,7 @@
 #include "platform/Job.h"
 #include "watch/LogAlarms.h"
 #include "watch/TailFetch.h"
+#include "watch/inspection/MachineFigures.h"
 #include "watch/inspection/ReaderRunner.h"
 
 namespace rollcall {
@@ -62,6 +63,7 @@ private:
     struct NodeLog
     {
         std::map<QString, LogTail> kept; ///< by name
+        MachineFigures machine;          ///< they come with the same login
         bool hasMissed = false;          ///< since the last round
         bool hadMissed = false;          ///< before it
         bool awaitsApi = false;

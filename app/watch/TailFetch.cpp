@@ -181,6 +181,7 @@ void TailFetch::askHost(HostAccess &access, const HostMachine &machine)
     for (const HostCommand &command : tailCommands(machine))
         names.append(command.name);
     names.removeAll(CrashCommand);
+    names << InspectionPrefix + FiguresCommand << InspectionPrefix + MemoryCommand;
     results[machine.node] = LogFact::Status::Failed;
     run(access, machine, names);
 }
@@ -203,6 +204,10 @@ void TailFetch::run(HostAccess &access, const HostMachine &machine, const QStrin
     m_visit.run(
         access.collect(machine, names),
         [this, &access, machine](const HostCommand &command, const HostOutcome &outcome, const QByteArray &output) {
+            if (!machine.isProxy && command.name.startsWith(InspectionPrefix)) {
+                figures[machine.node] += output.left(16'384);
+                return;
+            }
             if (outcome.exitStatus)
                 reached.insert(machine.node);
             if (machine.isProxy) {

@@ -58,6 +58,7 @@ public:
     std::map<QString, LogFact::Status> results; ///< by node
     QMap<QString, QString> refused;             ///< by node, the command for a log that needs root
     QMap<QString, QString> sshFaults;           ///< by node, why its commands did not run
+    QMap<QString, QByteArray> figures;          ///< by node, what MachineFigures reads
     QSet<QString> reached;                      ///< the nodes on which a command ran to its end
 
 private:

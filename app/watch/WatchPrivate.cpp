@@ -95,6 +95,7 @@ void Watch::Private::readSecrets()
     m_secrets->start();
     m_hasWaited = false;
     openTunnel();
+    m_metricsWays.setFile(*m_file);
     if (m_file->kubernetes && !m_pods)
         m_pods.emplace(m_clock, m_http, *m_file, [this] {
             if (m_phase == Phase::Asking && !m_isPaused)
@@ -102,7 +103,7 @@ void Watch::Private::readSecrets()
         });
     if (m_pods)
         m_pods->allow(m_secrets->agreedApiServer());
-    if (!m_secrets->isComplete())
+    if (!m_secrets->isComplete() || !m_metricsWays.isSettled())
         m_secretTimer->startAt(m_clock.now() + std::min(LongestWaitForSecrets, m_file->timeout));
     beginIfReady();
 }
@@ -135,9 +136,16 @@ void Watch::Private::tunnelChanged()
     }
 }
 
+void Watch::Private::metricsWayChanged()
+{
+    if (m_phase == Phase::Asking && !m_options.isOneRound)
+        makeProbes(true);
+    beginIfReady();
+}
+
 void Watch::Private::beginIfReady()
 {
-    const bool hasSecrets = m_secrets->isComplete() || m_hasWaited;
+    const bool hasSecrets = (m_secrets->isComplete() && m_metricsWays.isSettled()) || m_hasWaited;
     const bool hasWay =
         !m_tunnel || m_tunnel->state() == SshTunnel::State::Ready || m_tunnel->state() == SshTunnel::State::Failed;
     // Checks the phase again, because a tunnel can fail while it is being opened.
@@ -222,6 +230,7 @@ std::vector<CollectRequest> Watch::Private::collection()
     std::vector<CollectRequest> all;
     for (std::size_t i = 0; i < m_targets.size(); ++i) {
         for (CollectRequest &request : m_secrets->collection(TargetId{static_cast<int>(i)}, proxyOf(m_targets[i]))) {
+            request.spec = m_metricsWays.routed(m_targets[i].settings, request.spec);
             m_redaction.learn(*request.spec);
             all.push_back(std::move(request));
         }
@@ -256,6 +265,7 @@ void Watch::Private::makeProbes(bool keepsSessions)
                     spec = withSession(*spec, containerStatusSession(m_hosts, m_clock, *m_file, id));
                 else if (keepsSessions)
                     spec = withSessionsOf(spec, former);
+                spec = m_metricsWays.routed(target.settings, spec);
                 target.hasOnDemand |= target.isOnDemand(*spec);
                 m_redaction.learn(*spec);
                 all.push_back(spec);
@@ -417,7 +427,7 @@ void Watch::Private::explainTunnel(Answer &answer) const
         answer.result);
 }
 
-const Product *Watch::Private::admit(Answer &answer) const
+const Product *Watch::Private::admit(Answer &answer)
 {
     const std::size_t index = answer.spec->target.index();
     // The request may be from before a change of the file, and its target may have changed since.
@@ -427,6 +437,7 @@ const Product *Watch::Private::admit(Answer &answer) const
         m_pods->explain(answer);
     else
         explainTunnel(answer);
+    m_metricsWays.notice(m_targets[index].settings, answer);
     return m_targets[index].product;
 }
 
@@ -512,6 +523,7 @@ void Watch::Private::resumeAfterSuspend()
         m_tunnel->stop();
         m_tunnel->start();
     }
+    m_metricsWays.reopen();
     m_snapshots.refresh();
 }
 

@@ -14,6 +14,7 @@
 #include "watch/AnswerRedaction.h"
 #include "watch/CanaryRunner.h"
 #include "watch/FollowUpProbes.h"
+#include "watch/MetricsTunnels.h"
 #include "watch/PodFollower.h"
 #include "watch/Watch.h"
 
@@ -52,6 +53,7 @@ private:
     void secretsProgressed();
     void openTunnel();
     void tunnelChanged();
+    void metricsWayChanged();
     /// Begins once the secrets and the tunnel are ready, or will not be soon.
     void beginIfReady();
     void begin();
@@ -67,7 +69,7 @@ private:
 
     // Answers
     void explainTunnel(Answer &answer) const;
-    const Product *admit(Answer &answer) const;
+    const Product *admit(Answer &answer);
     void sliceTaken();
     void take(const Observation &observation, Answer &&answer);
     void takeRechecks();
@@ -111,6 +113,9 @@ private:
     SshAccess m_hosts{m_clock,
                       m_options.agreements ? agreedCommands(*m_options.agreements) : nullptr,
                       {.program = m_options.sshProgram}};
+    MetricsTunnels m_metricsWays{m_clock, m_hosts,
+                                 m_options.agreements ? agreedCommands(*m_options.agreements) : nullptr,
+                                 m_options.sshProgram, [this] { metricsWayChanged(); }};
     PrometheusSource m_prometheus{m_clock, m_http};
     AnswerInbox m_inbox;
 

@@ -66,6 +66,7 @@ struct Tally
     int announced = 0;
     Coverage first; ///< of the first word
     Coverage later; ///< of a word half-way to the threshold
+    Coverage twice; ///< of the first word where there is no threshold
 
     void add(const Tally &other)
     {
@@ -75,6 +76,7 @@ struct Tally
         announced += other.announced;
         first.add(other.first);
         later.add(other.later);
+        twice.add(other.twice);
     }
 };
 
@@ -148,6 +150,29 @@ void watchLeak(std::uint64_t seed, Tally &tally)
     }
 }
 
+void watchDoubling(std::uint64_t seed, Tally &tally)
+{
+    GoroutineSeries series(seed, true);
+    ClimbWatch watch = watchOf(series);
+    watch.threshold.reset();
+    std::optional<Crossing> said;
+    double saidAt = 0, twice = 0;
+    int over = 0;
+    for (double time = 0; time < longestLeak; time += step) {
+        series.step(step);
+        if (!said)
+            watch.look(series.beginsAt() + time);
+        if (const Climb *told = watch.told(0); !said && told && time > series.leak()->after) {
+            twice = 2 * told->level;
+            said = crossingOf(*told, twice);
+            saidAt = time;
+        }
+        over = said && series.value(0).value_or(0) > twice ? over + 1 : 0;
+        if (over == 4)
+            return tally.twice.count(*said, time - 3 * step - saidAt);
+    }
+}
+
 } // namespace
 
 std::vector<Figure> leakFigures()
@@ -164,6 +189,8 @@ std::vector<Figure> leakFigures()
                 watchHealthy(seed, tally);
             for (std::uint64_t seed = 1'000'001 + first; tally.leaks < leakingSeries / workers; seed += workers)
                 watchLeak(seed, tally);
+            for (std::uint64_t seed = 2'000'001 + first; seed <= 2'000'000 + leakingSeries; seed += workers)
+                watchDoubling(seed, tally);
         });
     }
     for (std::thread &thread : threads)
@@ -179,7 +206,9 @@ std::vector<Figure> leakFigures()
             {u"leaks: interval of the first word, off 90 % by"_s, std::abs(all.first.percent() - 90), u"%"_s, 3,
              all.first.note()},
             {u"leaks: interval half-way to the threshold, off 90 % by"_s, std::abs(all.later.percent() - 90), u"%"_s, 3,
-             all.later.note()}};
+             all.later.note()},
+            {u"leaks: interval for twice as many, off 90 % by"_s, std::abs(all.twice.percent() - 90), u"%"_s, 3,
+             all.twice.note()}};
 }
 
 } // namespace rollcall::bench

@@ -159,6 +159,8 @@ void LogBrowser::setLogs(const QObject *source, LogIndexPtr index, LogFocus focu
     m_focus = std::move(focus);
     m_clusterNodes = std::move(nodes);
     QStringList choices = m_index ? m_index->nodes : QStringList();
+    if (m_node->currentIndex() > 0 && m_source == source && !choices.contains(m_node->currentText()))
+        choices << m_node->currentText(); // other nodes' lines must not pass for its own
     choices.sort();
     choices.prepend(tr("All nodes"));
     if (std::exchange(m_nodeChoices, choices) != choices) {
@@ -210,6 +212,16 @@ void LogBrowser::showLine(qint64 row, qint64 at, const QString &node)
     m_mode->setCurrentIndex(1);
     m_lineTable->setFocus();
     refilter();
+}
+
+void LogBrowser::showNode(const QString &node)
+{
+    clearFilters();
+    if (m_node->findText(node) < 0) {
+        m_node->addItem(node);
+        m_nodeChoices.clear();
+    }
+    m_node->setCurrentText(node);
 }
 
 void LogBrowser::setFollowing(bool isFollowing)

@@ -37,6 +37,8 @@ public:
     void addNote(QWidget *note, int stretch = 0);
     /// Takes the place of the list while there are no entries at all.
     EmptyState &emptyState() { return *m_empty; }
+    /// Clears the other filters. Its lines may still be on their way.
+    void showNode(const QString &node);
     /// Clears the filters and selects a line: by its row, or else the worst of the node at that time, or the next.
     void showLine(qint64 row, qint64 at = 0, const QString &node = {});
     void setFollowing(bool isFollowing);

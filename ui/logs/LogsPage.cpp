@@ -88,13 +88,15 @@ void LogsPage::showCluster(ClusterKey cluster)
 void LogsPage::reveal(const Link &link)
 {
     const bool hasPlace = link.logRow >= 0 || link.from.isValid();
-    if (hasPlace)
+    if (hasPlace || !link.search.isEmpty())
         m_source->setCurrentIndex(link.logRow >= 0 ? 1 : 0);
     readLive();
     if (hasPlace)
         m_browser->showLine(link.logRow, link.from.toMSecsSinceEpoch(), link.search);
     else
         filterField()->setFocus();
+    if (!hasPlace && !link.search.isEmpty())
+        m_browser->showNode(link.search);
 }
 
 void LogsPage::hideEvent(QHideEvent *)

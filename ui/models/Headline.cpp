@@ -8,13 +8,13 @@
 #include "health/Healthy.h"
 #include "health/activities/Doubts.h"
 #include "health/state/Coverage.h"
-#include "health/tracking/TargetTracker.h"
 #include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CoverageWording.h"
 #include "incidents/IncidentStory.h"
 #include "ui/models/SetupRows.h"
 #include "ui/models/Silence.h"
+#include "ui/models/TrendForecast.h"
 #include "ui/models/Words.h"
 #include <cmath>
 
@@ -62,33 +62,24 @@ void tellRequests(Headline &line, const ClusterState &state)
         line.facts << Headline::tr("%1 requests a second").arg(words::count(sum));
 }
 
-/// Until a leak reaches its node's threshold; not positive if that is unknown or past.
-double secondsToThreshold(const ClusterState &state, const Finding &finding)
-{
-    const double pace = finding.evidence[u"perMinute"].toDouble();
-    if (finding.code != Code::GoroutinesAbovePeers || pace <= 0)
-        return finding.evidence[u"timeToThreshold"].toDouble();
-    // Too young for a fitted forecast, so its recent pace is carried on.
-    const double threshold =
-        goroutineThresholdOf(state.target(finding.targets.front()).facts, *state.file->rules).value_or(0);
-    return 60 * std::ceil((threshold - finding.evidence[u"goroutines"].toDouble()) / pace);
-}
-
+/// Of the leak that has the least time left, unless the title tells of it.
 void tellForecast(Headline &line, const ClusterState &state, const Problem &problem)
 {
-    if (familyOf(problem.cause().code) != Family::Load)
+    if (familyOf(problem.cause().code) != Family::Load || problem.cause().code == Code::GoroutinesRising)
         return;
-    const std::vector<TargetId> &nodes = problem.affected();
-    std::optional<double> soonest;
+    const QJsonObject *soonest = nullptr;
     for (const Finding &finding : state.findings) {
-        if (finding.targets.empty() || std::ranges::count(nodes, finding.targets.front()) == 0)
+        if (finding.code != Code::GoroutinesRising ||
+            !std::ranges::contains(problem.affected(), finding.targets.front()))
             continue;
-        if (const double seconds = secondsToThreshold(state, finding); seconds > 0)
-            soonest = std::min(seconds, soonest.value_or(seconds));
+        if (!soonest || TrendForecast::secondsIn(finding.evidence) < TrendForecast::secondsIn(*soonest))
+            soonest = &finding.evidence;
     }
-    const QString time = words::wording().duration(Milliseconds(qRound64(soonest.value_or(0) * 1000)));
-    if (soonest && !line.title.contains(time))
-        line.facts << Headline::tr("threshold reached in about %1").arg(time);
+    if (!soonest)
+        return;
+    line.facts << Headline::tr("leaks %1 a minute").arg(words::count(soonest->value(u"perMinute").toDouble()));
+    if (const QString outlook = TrendForecast::outlookIn(*soonest); !outlook.isEmpty())
+        line.facts << outlook;
 }
 
 /// Leads with the worst problem, if there is one.

@@ -2,12 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/NodeFigures.h"
 #include "cluster/Roles.h"
+#include "health/wording/Phrases.h"
+#include "ui/models/TrendCharts.h"
 #include "ui/models/Words.h"
 #include <algorithm>
 #include <functional>
 #include <set>
 
 namespace rollcall {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -17,7 +21,58 @@ struct NodeMeasure
     std::function<std::optional<double>(const TargetState &)> valueOf;
     QString (*format)(double);
     std::set<Code> codes;
+    QString (*measureOf)(const MachineFact &) = nullptr; ///< for a figure of the machine: what it is a part of
 };
+
+QString machineBytes(double value)
+{
+    return trends::figure(TrendUnit::Bytes, value);
+}
+
+QString machineShare(double value)
+{
+    return Phrases(words::wording().language(), nullptr).percent(value);
+}
+
+std::vector<NodeMeasure> machineMeasures()
+{
+    const auto known = [](double MachineFact::*figure) {
+        return [figure](const TargetState &node) {
+            const double value = node.facts.machine.orEmpty().*figure;
+            return value > 0 ? std::optional(value) : std::nullopt;
+        };
+    };
+    const auto diskShare = [](const TargetState &node) {
+        const MachineFact &machine = node.facts.machine.orEmpty();
+        const double size = machine.diskUsed + machine.diskFree;
+        return size > 0 ? std::optional(machine.diskUsed / size) : std::nullopt;
+    };
+    return {
+        {NodeFigure::tr("CPU"),
+         [](const TargetState &node) { return node.facts.machine.orEmpty().cpuShare; },
+         machineShare,
+         {},
+         [](const MachineFact &machine) { return NodeFigure::tr("of %n core(s)", nullptr, machine.cores); }},
+        {NodeFigure::tr("Memory"),
+         known(&MachineFact::memoryUsed),
+         machineBytes,
+         {},
+         [](const MachineFact &machine) { return NodeFigure::tr("of %1").arg(machineBytes(machine.memoryLimit)); }},
+        {NodeFigure::tr("Disk"),
+         diskShare,
+         machineShare,
+         {Code::NodeDiskFilling},
+         [](const MachineFact &machine) {
+             return NodeFigure::tr("%1 free in %2")
+                 .arg(machineBytes(machine.diskFree), Wording::plain(machine.disk, 40));
+         }},
+        {NodeFigure::tr("Uptime"),
+         known(&MachineFact::uptimeSeconds),
+         [](double value) { return words::age(std::chrono::seconds(qint64(value))); },
+         {},
+         [](const MachineFact &) { return NodeFigure::tr("of the machine"); }},
+    };
+}
 
 std::vector<NodeMeasure> nodeMeasures()
 {
@@ -66,14 +121,21 @@ QString rangeOfPeers(const ClusterState &state, const TargetState &target, const
 std::vector<NodeFigure> NodeFigure::of(const ClusterState &state, const TargetState &target)
 {
     std::vector<NodeFigure> figures;
-    for (const NodeMeasure &measure : nodeMeasures()) {
+    std::vector<NodeMeasure> measures = machineMeasures();
+    std::ranges::move(nodeMeasures(), std::back_inserter(measures));
+    for (const NodeMeasure &measure : measures) {
         const std::optional<double> value = measure.valueOf(target);
         if (!value)
             continue;
         NodeFigure figure{measure.name, measure.format(*value), rangeOfPeers(state, target, measure), {}};
         const auto finding = std::ranges::find_if(
             target.findings, [&measure](const Finding &each) { return measure.codes.contains(each.code); });
-        if (target.facts.reachability.kind == Reachability::Kind::Down || state.isOffline) {
+        const MachineFact &machine = target.facts.machine.orEmpty();
+        if (measure.measureOf)
+            figure.peers = measure.measureOf(machine) + (figure.peers.isEmpty() ? u""_s : u" · "_s) + figure.peers;
+        const bool isOld = measure.measureOf ? !machine.isRecentAt(state.utc)
+                                             : target.facts.reachability.kind == Reachability::Kind::Down;
+        if (isOld || state.isOffline) {
             figure.name = tr("%1, last known").arg(figure.name);
             figure.severity = Severity::Unknown;
         } else if (finding != target.findings.end()) {

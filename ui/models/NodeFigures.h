@@ -12,7 +12,7 @@ struct NodeFigure
 {
     QString name;
     QString value;
-    QString peers;                    ///< empty: none is known
+    QString peers;                    ///< after what the value is a part of; empty: neither is known
     std::optional<Severity> severity; ///< only if a rule says so; Unknown if the value is old
 
     /// Those that are known.

@@ -136,6 +136,29 @@ SetupRow metricsRow(const ClusterState &state, const Coverage &coverage)
     return row;
 }
 
+/// A free server has no metrics, but serves its stacks on their port.
+SetupRow goroutinesRow(const TargetState &server)
+{
+    const ConfigFact *config = current(server.facts.config);
+    const QMap<QString, QString> settings = config ? config->values : QMap<QString, QString>();
+    const QString address = settings.value(u"MetricsSettings.ListenAddress"_s);
+    const bool isViaSsh = server.settings.metrics && server.settings.metrics->via == u"ssh";
+    const bool isCounted = current(server.facts.metrics) != nullptr;
+    if (settings.value(u"MetricsSettings.Enable"_s) == u"false")
+        return {RowKind::Goroutines, RowStatus::Open, SetupRow::tr("Turned off on the server")};
+    // In a container it has to listen on all addresses, and is only open if its port is published.
+    const bool isOnAll = address.startsWith(u':') || address.startsWith(u"0.0.0.0:") || address.startsWith(u"[::]:");
+    if (isOnAll && (server.settings.install.kind != InstallSettings::Kind::Docker || (isCounted && !isViaSsh)))
+        return {RowKind::Goroutines, RowStatus::Trouble,
+                SetupRow::tr("Port %1 listens on all addresses, and asks for no login")
+                    .arg(address.section(u':', -1).toUShort())};
+    if (isCounted)
+        return {RowKind::Goroutines, RowStatus::Done,
+                isViaSsh ? SetupRow::tr("Counted over ssh") : SetupRow::tr("Counted")};
+    return isViaSsh ? SetupRow{RowKind::Goroutines, RowStatus::Unproven, SetupRow::tr("No answer over ssh yet")}
+                    : SetupRow{RowKind::Goroutines, RowStatus::Open, SetupRow::tr("Needs the server's profiling port")};
+}
+
 SetupRow proxyRow(const ClusterState &state)
 {
     const ClusterFile &file = *state.file;
@@ -219,6 +242,8 @@ std::vector<SetupRow> SetupRow::of(const ClusterState &state)
     }
     if (!file.kubernetes)
         rows.push_back(hostsRow(file));
+    if (!file.kubernetes && isFreeServer(state))
+        rows.push_back(goroutinesRow(*state.targets.front()));
     rows.push_back(file.extras->notify.empty() ? SetupRow{Kind::Alerts, Status::Open, tr("No channel yet")}
                                                : SetupRow{Kind::Alerts, Status::Done});
     rows.push_back(file.extras->recorder ? SetupRow{Kind::Recorder, Status::Unproven, file.extras->recorder->ssh}
@@ -295,7 +320,7 @@ QString SetupRow::foundSite(const ClusterState &state)
 
 QString SetupRow::id() const
 {
-    return u"nodes token canary metrics proxy database hosts alerts recorder"_s.split(u' ').at(int(kind));
+    return u"nodes token canary metrics proxy database hosts goroutines alerts recorder"_s.split(u' ').at(int(kind));
 }
 
 QString SetupRow::title(const ClusterFile &file) const
@@ -303,8 +328,8 @@ QString SetupRow::title(const ClusterFile &file) const
     return QStringList{tr("Nodes"),           takesLogin(file) ? tr("Login") : tr("Token"),
                        tr("Canary"),          tr("Metrics"),
                        tr("Proxy"),           tr("Database"),
-                       tr("Hosts, over ssh"), tr("Alerts"),
-                       tr("Recorder")}
+                       tr("Hosts, over ssh"), tr("Goroutines"),
+                       tr("Alerts"),          tr("Recorder")}
         .at(int(kind));
 }
 
@@ -324,6 +349,7 @@ QString SetupRow::gain(const ClusterFile &file) const
                        tr("Locks, slow queries and replica lag in PostgreSQL"),
                        profileOf(file.product).isAnyServer ? tr("Why a node is down; its log and disk")
                                                            : tr("Why a node is down; which requests of users fail"),
+                       tr("Trends, leaks and stacks, without a licence"),
                        tr("Chat, e-mail or pager"),
                        tr("History and alerts while this window is closed")}
         .at(int(kind));

@@ -12,7 +12,7 @@ namespace rollcall {
 /// One kind of access, as the Setup page shows it.
 struct SetupRow
 {
-    enum class Kind { Nodes, Credential, Canary, Metrics, Proxy, Database, Hosts, Alerts, Recorder };
+    enum class Kind { Nodes, Credential, Canary, Metrics, Proxy, Database, Hosts, Goroutines, Alerts, Recorder };
     enum class Status {
         Open,
         Trouble,  ///< entered, but the user has to do something

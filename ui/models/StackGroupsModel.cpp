@@ -2,10 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/StackGroupsModel.h"
 #include "health/wording/Phrases.h"
-#include "stacks/PlaceKinds.h"
-#include "ui/models/StackReadings.h"
+#include "stacks/Places.h"
 #include "ui/models/Words.h"
-#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -15,7 +13,6 @@ namespace {
 
 TextTable::Row rowOfPlace(const QJsonObject &place)
 {
-    static const QRegularExpression Receiver(uR"(^.*\)\.)"_s);
     const Phrases phrases(words::wording().language(), nullptr);
     const double count = place[u"waiting"].toDouble();
     const double growth = count - place[u"before"].toDouble();
@@ -26,7 +23,7 @@ TextTable::Row rowOfPlace(const QJsonObject &place)
     row.toolTip = Wording::plain(function, 300);
     row.severity = place[u"excess"].toBool() ? static_cast<int>(Severity::Warning) : -1;
     row.cells = {words::capital(phrases.text({placeKindNamed(place[u"place"].toString()).title.constData()})),
-                 Wording::plain(shortFunction(function, false).remove(Receiver), 120), words::count(count),
+                 Wording::plain(shortFunction(function, false), 120), words::count(count),
                  place.contains(u"onPeer") ? words::count(place[u"onPeer"].toDouble()) : QString(),
                  place.contains(u"before") ? QString(sign + words::count(growth)) : QString()};
     return row;
@@ -53,14 +50,18 @@ void StackGroupsModel::setSummary(const DumpSummary &summary)
     if (rest > 0 && !rows.empty())
         rows.push_back({u"rest"_s, {tr("Everything else"), {}, words::count(rest), {}, {}}, {}, -1, true});
     setRows(std::move(rows));
+    const std::chrono::seconds period(summary.beforeAt.secsTo(summary.at)); // 0 if one is invalid
+    setHeader(Growth, period.count() > 0 ? tr("In %1").arg(words::age(period)) : tr("Growth"));
 }
 
-QStringList StackGroupsModel::stack(int row) const
+std::vector<StackGroupsModel::Frame> StackGroupsModel::stack(int row) const
 {
-    QStringList functions;
-    for (const auto each : m_places.at(row)[u"stack"].toArray())
-        functions << Wording::plain(each.toString(), 300);
-    return functions;
+    const QJsonValue place = m_places.at(row);
+    std::vector<Frame> frames;
+    for (const auto each : place[u"stack"].toArray())
+        frames.push_back({Wording::plain(each.toString(), 300),
+                          Wording::plain(place[u"sources"][std::ssize(frames)].toString(), 120)});
+    return frames;
 }
 
 } // namespace rollcall

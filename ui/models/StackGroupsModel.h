@@ -18,8 +18,13 @@ public:
 
     /// See StackReadings::summary().
     void setSummary(const DumpSummary &summary);
-    /// Innermost function first, safe to display; empty for a row that sums up several groups.
-    QStringList stack(int row) const;
+    struct Frame
+    {
+        QString function;
+        QString source; ///< file and line; may be empty
+    };
+    /// Innermost first, safe to display; empty for the row of everything else.
+    std::vector<Frame> stack(int row) const;
 
 private:
     QJsonArray m_places;

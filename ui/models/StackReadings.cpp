@@ -21,26 +21,21 @@ DumpSummary longSummaryOf(const StackDump &dump, const StackDump *peer, const Du
     for (const auto each : earlier.places)
         before.insert(placeKeyOf(each.toObject()), each.toObject().value(u"waiting"));
     const bool isComparable = !dump.isPartial && !earlier.isPartial;
-    QJsonArray places;
-    for (const WaitPlace &place : placesOf(dump, {.peer = peer})) {
-        QJsonObject json = placeEvidence(dump, place);
-        json.insert(u"stack", QJsonArray::fromStringList(place.stack));
-        json.insert(u"excess", place.isStuck || (place.isExcess && place.peer));
+    std::vector<WaitPlace> all = placesOf(dump, {.peer = peer});
+    for (WaitPlace &place : all)
+        place.isExcess = place.isStuck || (place.isExcess && place.peer);
+    std::ranges::stable_partition(all, &WaitPlace::isExcess);
+    QJsonArray places = listedPlaces(dump, all, MostPlaces);
+    for (QJsonValueRef each : places) {
+        QJsonObject json = each.toObject();
         if (const QString key = placeKeyOf(json); isComparable && before.contains(key))
             json.insert(u"before", before.value(key));
-        places.append(json);
-        if (places.size() == MostPlaces)
-            break;
+        each = json;
     }
-    return {.total = dump.total, .places = places, .isPartial = dump.isPartial};
+    return {.total = dump.total, .places = places, .beforeAt = earlier.at, .isPartial = dump.isPartial};
 }
 
 } // namespace
-
-QString placeKeyOf(const QJsonObject &place)
-{
-    return place[u"place"].toString() + u' ' + place[u"function"].toString();
-}
 
 StackReadings::StackReadings(const OpenClusters &shown, const OpenClusters &live) : m_shown(shown), m_live(live)
 {

@@ -53,7 +53,4 @@ private:
     std::unique_ptr<DumpFetch> m_fetch;
 };
 
-/// What identifies one of a summary's places from dump to dump.
-QString placeKeyOf(const QJsonObject &place);
-
 } // namespace rollcall

@@ -101,6 +101,12 @@ QString TextTable::toText() const
     return text;
 }
 
+void TextTable::setHeader(int column, const QString &text)
+{
+    if (std::exchange(m_headers[column], text) != text)
+        Q_EMIT headerDataChanged(Qt::Horizontal, column, column);
+}
+
 void TextTable::setRows(std::vector<Row> rows)
 {
     const bool sameKeys = std::equal(rows.begin(), rows.end(), m_rows.begin(), m_rows.end(),

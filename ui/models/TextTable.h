@@ -49,6 +49,7 @@ public:
 protected:
     /// Replaces the rows, and only announces those that changed.
     void setRows(std::vector<Row> rows);
+    void setHeader(int column, const QString &text);
 
 private:
     QStringList m_headers;

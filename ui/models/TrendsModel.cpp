@@ -4,6 +4,7 @@
 
 #include "cluster/RuleSettings.h"
 #include "health/tracking/TargetTracker.h"
+#include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
@@ -24,15 +25,6 @@ constexpr qint64 ShortestRange = 2 * Second;
 bool hasPoints(const std::vector<SeriesLine> &lines)
 {
     return std::ranges::any_of(lines, [](const SeriesLine &line) { return !line.points.empty(); });
-}
-
-TrendForecast forecastOf(int target, double goroutines, const QJsonObject &evidence)
-{
-    const double pace = evidence[u"perMinute"].toDouble();
-    const double expected = evidence[u"timeToThreshold"].toDouble();
-    const auto paceFor = [&](double seconds) { return seconds > 0 ? pace * expected / seconds : pace; };
-    return {target, goroutines, pace, paceFor(evidence[u"latestSeconds"].toDouble()),
-            paceFor(evidence[u"earliestSeconds"].toDouble())};
 }
 
 } // namespace
@@ -416,6 +408,8 @@ void TrendsModel::grown()
         return;
     else if (m_reading.isRunning())
         m_isStale = true;
+    else if (m_follows) // a pixel may stand for minutes, which would hide what is happening now
+        setRange(latest(m_range.span()));
     else if (m_range.to >= m_catalogueAt - Minute)
         read();
 }
@@ -454,6 +448,7 @@ void TrendsModel::readNext()
         if (metric && !chart.whole.isEmpty())
             query.keys.push_back({target, chart.whole});
     }
+    query.keepsNewest = m_follows && !chart.isOfUsers && std::ranges::none_of(chart.metrics, figures::isCounter);
     m_reading = m_source->read(std::move(query), [this, chart](SeriesAnswer &&answer) {
         m_events = std::move(answer.events);
         m_lines[chart.id] = trends::drawnLines(chart, std::move(answer.lines));
@@ -585,7 +580,7 @@ std::vector<TrendForecast> TrendsModel::forecasts() const
         for (const Finding &finding : target->findings) {
             if (finding.code == Code::GoroutinesRising && target->goroutines &&
                 isVisible(target->settings.seriesName()))
-                forecasts.push_back(forecastOf(target->id.value, *target->goroutines, finding.evidence));
+                forecasts.push_back(TrendForecast::of(target->id.value, *target->goroutines, finding.evidence));
         }
     }
     return forecasts;

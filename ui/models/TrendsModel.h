@@ -5,6 +5,7 @@
 #include "ui/models/ClusterHandle.h"
 #include "ui/models/IncidentBands.h"
 #include "ui/models/TrendCharts.h"
+#include "ui/models/TrendForecast.h"
 
 #include <QHash>
 #include <QPointer>
@@ -20,16 +21,6 @@ struct TrendRange
     qint64 to = 0;
     qint64 span() const { return to - from; }
     bool operator==(const TrendRange &) const = default;
-};
-
-/// Where a node's goroutines are heading, by the rule `goroutines.rising`.
-struct TrendForecast
-{
-    int target = 0;   ///< index into TrendsModel::targets()
-    double value = 0; ///< now
-    double perMinute = 0;
-    double slowest = 0; ///< per minute; both equal `perMinute` if the rule gives no range
-    double fastest = 0;
 };
 
 /// The state of the trends page for one cluster: time range, visible nodes and charts, and the data. Reads the history

@@ -6,6 +6,7 @@
 #include "history/ClusterHistory.h"
 #include "trust/HostAgreement.h"
 #include "ui/models/Words.h"
+#include "ui/node/NodeActions.h"
 #include "ui/panels/BoardArea.h"
 #include "ui/panels/BoardTools.h"
 #include "ui/parts/ButtonRole.h"
@@ -19,6 +20,7 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QSettings>
 #include <QVBoxLayout>
@@ -65,6 +67,15 @@ BoardPage::BoardPage(const PageContext &context, QSettings &settings, QWidget *p
     setFocusProxy(m_view);
 
     connect(m_view, &BoardView::tileOpened, this, &Page::nodeWanted);
+    auto *actions = new NodeActions(*this, context.guide != nullptr);
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"tileMenu"_s);
+    menu->addActions(actions->all());
+    connect(m_view, &BoardView::tileMenuWanted, this, [=, this](ClusterKey key, TargetId target, const QPoint &at) {
+        actions->setTarget(m_clusters, key, target);
+        if (!menu->isEmpty())
+            menu->popup(at);
+    });
     connect(&m_model, &BoardModel::summaryChanged, this, &BoardPage::refresh);
     connect(m_view, &BoardView::clusterOpened, this, [this](ClusterKey key) { Q_EMIT wanted({id(), key}); });
     connect(m_empty, &EmptyBoard::openWanted, this, &Page::openWanted);

@@ -7,6 +7,7 @@
 #include "health/tracking/WorkInProgress.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/Words.h"
+#include "ui/node/NodeActions.h"
 #include "ui/node/NodeCharts.h"
 #include "ui/node/NodeFiguresCard.h"
 #include "ui/node/NodeProblemsCard.h"
@@ -20,6 +21,7 @@
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/StateMark.h"
 #include "ui/widgets/TextTableView.h"
+#include "ui/widgets/WrapLayout.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -42,7 +44,8 @@ NodePage::NodePage(const PageContext &context, QWidget *parent)
     : Page(context, parent),
       m_problems(new NodeProblemsCard(context, this)),
       m_figures(new NodeFiguresCard(m_theme, this)),
-      m_charts(new NodeCharts(context, this))
+      m_charts(new NodeCharts(context, this)),
+      m_actions(new NodeActions(*this, context.guide != nullptr))
 {
     QVBoxLayout *body = makeBody(1);
     body->addWidget(makeHeader());
@@ -84,6 +87,17 @@ QWidget *NodePage::makeHeader()
     m_subtitle->setObjectName(u"nodeSubtitle"_s);
     m_subtitle->setMinimumWidth(1);
     layout->addWidget(m_subtitle);
+
+    auto *next = new WrapLayout(new QWidget(header));
+    next->setContentsMargins(0, 0, 0, 0);
+    next->setSpacing(m_theme.unit());
+    for (QAction *action : m_actions->all()) {
+        QPushButton *button = makeButton(action->text(), action->objectName(), {});
+        next->addWidget(button);
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
+        connect(action, &QAction::visibleChanged, button, [=] { button->setVisible(action->isVisible()); });
+    }
+    layout->addWidget(next->parentWidget());
 
     connect(m_probe, &QPushButton::clicked, this, &NodePage::probeWanted);
     connect(m_curl, &QPushButton::clicked, this,
@@ -300,6 +314,8 @@ void NodePage::refresh()
     m_tabs->setVisible(named != state->targets.end());
     if (named == state->targets.end()) {
         m_target = {};
+        for (QAction *action : m_actions->all())
+            action->setVisible(false);
         m_mark->setState(State::Unknown, true);
         m_head->setTitle(Wording::plain(m_targetName, 120));
         m_subtitle->setText(tr("This node is not in the cluster file at this time."));
@@ -313,6 +329,7 @@ void NodePage::refresh()
     const TimePoint now = m_clusters.now();
 
     showHeader(*state, target);
+    m_actions->setTarget(m_clusters, m_cluster, m_target);
     m_problems->setTarget(m_cluster, state, m_target);
     m_problems->setVisible(m_problems->selected() != nullptr);
     m_figures->setContent(verdictOn(*state, target), NodeFigure::of(*state, target));

@@ -15,6 +15,7 @@ namespace rollcall {
 
 class JsonView;
 class Label;
+class NodeActions;
 class NodeCharts;
 class NodeFiguresCard;
 class NodeProblemsCard;
@@ -103,6 +104,7 @@ private:
     NodeProblemsCard *m_problems;
     NodeFiguresCard *m_figures;
     NodeCharts *m_charts;
+    NodeActions *m_actions;
 };
 
 } // namespace rollcall

@@ -190,7 +190,8 @@ private:
         if (m_problem.blamed != std::vector{node})
             m_sheet.evidence.insert(m_sheet.evidence.begin(),
                                     {Kind::Note, ProblemSheet::tr("Goroutines of %1").arg(m_phrases.names({node}))});
-        addLink(ProblemSheet::tr("Show the stacks"), {.page = u"trends"_s, .target = node, .search = u"goroutines"_s});
+        addLink(ProblemSheet::tr("Show the stacks"),
+                {.page = u"trends"_s, .target = node, .from = m_problem.since, .search = u"goroutines"_s});
         return true;
     }
 
@@ -247,14 +248,13 @@ private:
             addPair(name, m_problem.cause().evidence[key].toVariant().toString());
     }
 
-    /// The guide takes a node out of the proxy first, which only makes sense while it answers.
-    bool advisesRestart() const
+    /// Whether a step of the advice is this operation, on the one node that the problem is about.
+    bool advises(const char *operation) const
     {
         const Finding &cause = m_problem.cause();
-        if (cause.targets.size() != 1 || !m_state.file->isNode(cause.targets.front()) ||
-            cause.code == Code::NodeUnreachable || m_state.file->kubernetes)
+        if (cause.targets.size() != 1 || !m_state.file->isNode(cause.targets.front()) || m_state.file->kubernetes)
             return false;
-        const QString command = AdviceContext(m_phrases, cause).step({"", "{service.restart}", Where::Node}).command;
+        const QString command = AdviceContext(m_phrases, cause).step({"", operation, Where::Node}).command;
         return !command.isEmpty() && std::ranges::count(m_story.advice, command, &Step::command) > 0;
     }
 
@@ -301,8 +301,10 @@ private:
             offerUpgrade();
         else if (isGuided && isRepairable(m_state, cause))
             offerOnNode(u"config-repair"_s, ProblemSheet::tr("Repair %1…"), ProblemSheet::tr("Repair…"));
-        else if (advisesRestart())
+        else if (cause.code != Code::NodeUnreachable && advises("{service.restart}")) // it has to be drained first
             offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));
+        else if (cause.evidence.contains(u"hostCause") && (advises("{service.start}") || advises("{service.retry}")))
+            offerOnNode(u"start"_s, ProblemSheet::tr("Start %1…"), ProblemSheet::tr("Start…"));
     }
 
     const ClusterState &m_state;

@@ -407,6 +407,15 @@ void BoardView::mouseDoubleClickEvent(QMouseEvent *event)
     event->accept();
 }
 
+void BoardView::contextMenuEvent(QContextMenuEvent *event)
+{
+    const bool isByMouse = event->reason() == QContextMenuEvent::Mouse;
+    const QModelIndex at = isByMouse ? indexAt(event->pos()) : currentIndex();
+    if (at.isValid() && m_model.target(at.row()).isValid())
+        Q_EMIT tileMenuWanted(m_model.cluster(at.row()), m_model.target(at.row()),
+                              isByMouse ? event->globalPos() : viewport()->mapToGlobal(visualRect(at).center()));
+}
+
 void BoardView::keyPressEvent(QKeyEvent *event)
 {
     const QModelIndex at = currentIndex();

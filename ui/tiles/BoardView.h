@@ -45,7 +45,7 @@ public:
 Q_SIGNALS:
     /// A tile was clicked or opened with Enter.
     void tileOpened(rollcall::ClusterKey cluster, rollcall::TargetId target);
-
+    void tileMenuWanted(rollcall::ClusterKey cluster, rollcall::TargetId target, const QPoint &globalPosition);
     /// The strip of a cluster was clicked, or opened with Shift+Enter.
     void clusterOpened(rollcall::ClusterKey cluster);
     /// Also emitted when placeOfParts() or showsIslands() changes.
@@ -64,6 +64,7 @@ protected:
     void mouseMoveEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     QModelIndex moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) override;

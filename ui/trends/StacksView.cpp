@@ -54,7 +54,7 @@ void StacksView::makeGroups()
     m_status->setObjectName(u"stacksStatus"_s);
     m_status->setIndent(m_theme.unit(1.25));
     m_status->hide();
-    m_table = new TextTableView(m_model, m_theme, StackGroupsModel::Group, {0, 22, 10, 10, 10}, m_groups);
+    m_table = new TextTableView(m_model, m_theme, StackGroupsModel::Group, {0, 30, 10, 8, 10}, m_groups);
     m_table->setObjectName(u"stackGroups"_s);
     m_table->setAccessibleName(tr("Groups of goroutines"));
     m_table->setLeastPart(0.6);
@@ -92,7 +92,10 @@ void StacksView::makeStack()
     m_stack->body()->addWidget(area);
     m_layout->addWidget(m_stack, 1);
     connect(m_copy, &QPushButton::clicked, this, [this] {
-        QGuiApplication::clipboard()->setText(m_model.stack(m_table->currentIndex().row()).join(u'\n'));
+        QStringList lines;
+        for (const auto &[function, source] : m_model.stack(m_table->currentIndex().row()))
+            lines << (source.isEmpty() ? function : QString(function + u"\n\t"_s + source));
+        QGuiApplication::clipboard()->setText(lines.join(u'\n'));
         Q_EMIT announced(tr("The stack was copied."));
     });
 }
@@ -145,7 +148,7 @@ void StacksView::refresh(ClusterKey cluster)
     m_nodes->setMinimumContentsLength(static_cast<int>(m_nodes->currentText().size()));
     m_nodes->setVisible(node != nullptr);
     m_read->setVisible(node && !m_clusters.isRecorded());
-    m_empty->setTexts({}, !node ? tr("No node reports its goroutines.")
+    m_empty->setTexts({}, !node ? tr("No node reports its goroutines. Setup says how to turn that on.")
                           : m_clusters.isRecorded()
                               ? tr("No stacks of this node were read at that time.")
                               : tr("Read the stacks to see what this node's goroutines are doing."));
@@ -169,19 +172,20 @@ void StacksView::showSummary(const DumpSummary &summary)
     m_table->setVisible(isRead);
     m_stack->setVisible(isRead);
     m_empty->setVisible(!isRead);
-    if (isRead && m_model.stack(m_table->currentIndex().row()).isEmpty())
+    if (isRead && m_model.stack(m_table->currentIndex().row()).empty())
         m_table->setCurrentIndex(m_model.index(0, 0));
     showStack();
 }
 
 void StacksView::showStack()
 {
-    QStringList functions = m_model.stack(m_table->currentIndex().row());
-    for (QString &function : functions) {
+    QStringList functions;
+    for (const auto &[whole, source] : m_model.stack(m_table->currentIndex().row())) {
         constexpr qsizetype Line = 32;
-        function = shortFunction(function, false);
+        QString function = shortFunction(whole, false);
         if (function.size() > Line)
             function.replace(u")."_s, u").\n  "_s);
+        functions << (source.isEmpty() ? function : QString(function + u"\n    "_s + source));
     }
     m_code->setCode(functions.join(u'\n'));
     m_code->setVisible(!functions.isEmpty());

@@ -99,6 +99,9 @@ void TrendsPage::reveal(const Link &link)
     }
     if (link.to.isValid())
         m_model.zoom({link.from.toMSecsSinceEpoch(), link.to.toMSecsSinceEpoch()});
+    else if (link.from.isValid() && link.search == u"goroutines") // up to now, so that the forecast shows
+        m_model.setSpan(*std::ranges::lower_bound(TrendsModel::spans().begin(), TrendsModel::spans().end() - 1,
+                                                  2 * (m_model.utcNow() - link.from.toMSecsSinceEpoch())));
     else if (link.from.isValid())
         m_model.showMoment(link.from.toMSecsSinceEpoch());
 }

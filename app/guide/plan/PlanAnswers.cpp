@@ -122,7 +122,7 @@ public:
             return unknown(
                 say(QT_TRANSLATE_NOOP("Wording", "Rollcall guides the way back, but you must undo your own changes.")));
         if (m_steps->kind().change == ProcedureKind::Change::Nothing)
-            return {{say(QT_TRANSLATE_NOOP("Wording", "A restart leaves nothing to undo.")), {}, Tone::Good},
+            return {{say(QT_TRANSLATE_NOOP("Wording", "This leaves nothing to undo.")), {}, Tone::Good},
                     say(QT_TRANSLATE_NOOP("Wording", "Is not needed"))};
         if (m_steps->kind().isBackup())
             return {{say(QT_TRANSLATE_NOOP("Wording", "A backup leaves nothing to undo.")), {}, Tone::Good},

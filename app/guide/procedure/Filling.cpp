@@ -55,6 +55,8 @@ public:
             for (const QStringList &nodes : m_nodes.groupsOf(part))
                 addSteps(part, nodes);
         }
+        if (m_steps.empty() && m_request.kind().needsPeer)
+            fault("procedure.node", u"%1 gets no users, or no other node could take them"_s.arg(m_request.node));
         if (!m_request.undo.isEmpty())
             turnBack(plan);
         if (m_fault)

@@ -439,7 +439,10 @@ QString PlanValues::ofConfiguration(const QString &name, const QString &node) co
     if (name == "isRepair"_L1)
         return isRepair ? u"yes"_s : u"no"_s;
     if (name == "mendsNode"_L1) // which may be out of the cluster until then
-        return isRepair || (m_request.procedure == "restart"_L1 && m_request.strategy == "one"_L1) ? u"yes"_s : u"no"_s;
+        return isRepair || m_request.procedure == "drain"_L1 ||
+                       (m_request.procedure == "restart"_L1 && m_request.strategy == "one"_L1)
+                   ? u"yes"_s
+                   : u"no"_s;
     if (name == "strategy"_L1)
         return m_request.strategy;
     if (name == "variables"_L1) // a repair takes the whole file, in which any value may be a placeholder

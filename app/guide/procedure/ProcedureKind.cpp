@@ -35,7 +35,7 @@ const std::vector<ProcedureKind> &ProcedureKind::all()
                  kindWord<Subject>(row[u"subject"], u"node node-or-all new-node database keys backup items"_s),
                  kindWord<Change>(
                      row[u"changes"],
-                     u"nothing version settings copy members logging primary host backups data database kept"_s),
+                     u"nothing version settings copy members logging primary host backups data database kept serving"_s),
                  row[u"needsPeer"].toBool(), row[u"strategies"].toBool(), row[u"pods"].toBool()});
         }
         return rows;

@@ -27,7 +27,8 @@ struct ProcedureKind
         Backups,
         Data,
         Database,
-        Kept
+        Kept,
+        Serving ///< whether the proxy sends users to a node
     };
 
     QString id = {};

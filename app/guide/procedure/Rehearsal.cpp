@@ -57,6 +57,7 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"replace"_L1, "upgrade {node} {to}"_L1},
         Row{"start"_L1, "start {node}"_L1},
         Row{"start-again"_L1, "start {node}"_L1},
+        Row{"start-stopped"_L1, "start {node}"_L1},
         Row{"start-restored"_L1, "start {node}"_L1},
         Row{"undo-start-restored"_L1, "stop {node}"_L1},
         Row{"start-on-copy"_L1, "start {node}"_L1},

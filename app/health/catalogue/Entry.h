@@ -137,6 +137,7 @@ enum class ShownIn {
     Jobs,
     Certificate,
     Pods,
+    Machine,
     Log
 };
 

@@ -55,6 +55,12 @@ public:
 
     static QString rising(const FindingText &s)
     {
+        if (s.has(u"memorySeconds"))
+            return s.say({QT_TR_NOOP("the goroutines of {nodes} rise by {perMinute} a minute, and its memory lasts "
+                                     "about {memorySeconds} (at least {earliestSeconds})")});
+        if (s.has(u"doublingSeconds"))
+            return s.say({QT_TR_NOOP("the goroutines of {nodes} rise by {perMinute} a minute and double in about "
+                                     "{doublingSeconds}")});
         if (!s.has(u"timeToThreshold"))
             return s.say({QT_TR_NOOP("the goroutines of {nodes} rise by {perMinute} a minute")});
         if (!s.has(u"latestSeconds"))
@@ -169,6 +175,14 @@ public:
     {
         return s.nodes().size() == 1 && s.hasPeer() ? Steps(erring) : allErring;
     }
+    static QString withoutMetrics(const FindingText &s)
+    {
+        if (s.has(u"counted"))
+            return s.say({QT_TR_N_NOOP("{nodes} offers no metrics, so only its goroutines are counted"),
+                          "{nodes} offer no metrics, so only their goroutines are counted"});
+        return s.say({QT_TR_N_NOOP("{nodes} offers no metrics, so there is no trend"),
+                      "{nodes} offer no metrics, so there is no trend"});
+    }
     static constexpr StepText unmeasured[] = {
         {QT_TR_NOOP("Set MetricsSettings.Enable, restart the node, and let this computer reach {metrics}. Without a "
                     "licence for metrics, only goroutines are counted."),
@@ -184,6 +198,10 @@ public:
     {
         return s.byProduct({{"mattermost", unmeasured}}, unmeasuredElsewhere);
     }
+
+    static constexpr StepText filling[] = {
+        {QT_TR_NOOP("Find what is growing there, and delete what is not needed, or enlarge the disk.")},
+    };
 
     static constexpr StepText flood[] = {
         {QT_TR_NOOP("Find who sends them in the proxy's access log. Stop that client, or revoke its token.")},
@@ -252,8 +270,7 @@ public:
          .rank = Rank::Effect,
          .hold = Hold::Retry,
          .shownIn = ShownIn::Metrics,
-         .sentence = {QT_TR_N_NOOP("{nodes} offers no metrics, so there is no trend"),
-                      "{nodes} offer no metrics, so there is no trend"},
+         .sentence = withoutMetrics,
          .brief = QT_TR_NOOP("no metrics"),
          .advice = unmeasuredAdvice},
         {.code = Code::GoroutinesWaiting,
@@ -333,6 +350,16 @@ public:
          .brief = activityBrief,
          .advice = activityAdvice,
          .more = activityFigures},
+        {.code = Code::NodeDiskFilling,
+         .severity = Severity::Warning,
+         .scope = Scope::Node,
+         .rank = Rank::Trend,
+         .hold = Hold::None,
+         .shownIn = ShownIn::Machine,
+         .sentence = QT_TR_NOOP("at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}"),
+         .brief = QT_TR_NOOP("disk full in about {fullSeconds}"),
+         .advice = filling,
+         .past = {QT_TR_NOOP("a disk of {nodes} was filling up")}},
     };
     static_assert(isComplete(entries, Family::Load));
 };

@@ -157,6 +157,8 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
         return sourceIf(facts.certificate || target.settings.url.scheme() == u"http", "certificate");
     case ShownIn::Pods:
         return sourceIf(!fault.target.isEmpty(), "answer");
+    case ShownIn::Machine:
+        return sourceIf(facts.machine.orEmpty().isDiskFollowed, "machine");
     case ShownIn::Log:
         return sourceIf(facts.logSurvey.orEmpty().status == LogFact::Status::Read, "log");
     case ShownIn::Unstated:

@@ -274,6 +274,8 @@ static void ruleMetricsUnavailable(const RuleInput &input, Findings &findings)
                 {u"kind"_s, outcome.kind == Outcome::Kind::Absent ? u"absent"_s : failureName(outcome.failure)}};
             if (const auto spec = facts.specs.find(probe); spec != facts.specs.end())
                 evidence.insert(u"endpoint"_s, spec->second->endpoint);
+            if (current(facts.metrics) && facts.metrics->value.isProfile)
+                evidence.insert(u"counted"_s, true);
             findings.add(Code::MetricsUnavailable, {id}, evidence);
         }
     }

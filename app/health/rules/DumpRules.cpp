@@ -42,7 +42,7 @@ void ruleGoroutinesWaiting(const RuleInput &input, Findings &findings)
         QJsonObject place = excessPlaceOf(target);
         if (!place.take(u"lasting").toBool() || isAwaitedPartBlamed(place.value(u"place").toString(), findings))
             continue;
-        for (const auto key : {"stack"_L1, "excess"_L1, "before"_L1, "onPeer"_L1})
+        for (const auto key : {"stack"_L1, "sources"_L1, "excess"_L1, "before"_L1, "onPeer"_L1})
             place.remove(key);
         findings.add(Code::GoroutinesWaiting, {target.id}, place);
     }

@@ -326,34 +326,58 @@ static void ruleGoroutinesAbovePeers(const RuleInput &input, Findings &findings)
     }
 }
 
+/// The time until the threshold or the end of the memory, whichever comes first, or else until the count doubles.
+static QJsonObject forecastOf(const RuleInput &input, const TargetInput &target)
+{
+    const auto inSeconds = [](Milliseconds time) { return rounded(static_cast<double>(time.count()) / 1000, 1); };
+    // Null instead of absent, so that isSameToPeople() sees no change when the latest time comes and goes.
+    const auto range = [](const QString &key, double expected, double earliest, double latest) {
+        return QJsonObject{{key, expected},
+                           {u"earliestSeconds"_s, earliest},
+                           {u"latestSeconds"_s, latest > 0 ? latest : QJsonValue()}};
+    };
+    const auto threshold = goroutineThresholdOf(*target.facts, input.rules());
+    const bool isBelow = threshold && target.facts->trend.back().second < *threshold;
+    const auto toThreshold = isBelow ? crossingOf(*target.climb, *threshold) : std::nullopt;
+    const MachineFact &machine = target.facts->machine.orEmpty();
+    if (machine.memorySeconds > 0 && machine.isRecentAt(input.utc) &&
+        (!toThreshold || machine.memorySeconds < inSeconds(toThreshold->expected)))
+        return range(u"memorySeconds"_s, machine.memorySeconds, machine.earliestSeconds, machine.latestSeconds);
+    const auto crossing = isBelow ? toThreshold : crossingOf(*target.climb, 2 * target.climb->level);
+    if (!crossing)
+        return {};
+    return range(isBelow ? u"timeToThreshold"_s : u"doublingSeconds"_s, inSeconds(crossing->expected),
+                 inSeconds(crossing->earliest), crossing->latest.transform(inSeconds).value_or(0));
+}
+
 static void ruleGoroutinesRising(const RuleInput &input, Findings &findings)
 {
     for (const TargetInput &target : input.targets) {
         if (!target.climb || !mayStillLeak(target))
             continue;
-        const auto goroutines = goroutinesOf(target);
-        const auto inSeconds = [](Milliseconds time) { return rounded(static_cast<double>(time.count()) / 1000, 1); };
-        QJsonObject evidence{{u"perMinute"_s, rounded(target.climb->perMinute)},
-                             {u"growthPercent"_s, rounded(target.climb->growth() * 100, 1)},
-                             {u"windowSeconds"_s, inSeconds(target.climb->window)},
-                             {u"goroutines"_s, target.facts->trend.back().second}};
-        const auto threshold = goroutineThresholdOf(*target.facts, input.rules());
-        const auto crossing =
-            threshold && goroutines && *goroutines < *threshold ? crossingOf(*target.climb, *threshold) : std::nullopt;
-        if (crossing) {
-            evidence.insert(u"timeToThreshold"_s, inSeconds(crossing->expected));
-            evidence.insert(u"earliestSeconds"_s, inSeconds(crossing->earliest));
-            // Null instead of absent, so that isSameToPeople() sees no change when it comes and goes.
-            evidence.insert(u"latestSeconds"_s,
-                            crossing->latest ? QJsonValue(inSeconds(*crossing->latest)) : QJsonValue());
-        }
+        QJsonObject evidence = forecastOf(input, target);
+        evidence.insert(u"perMinute"_s, rounded(target.climb->perMinute));
+        evidence.insert(u"growthPercent"_s, rounded(target.climb->growth() * 100, 1));
+        evidence.insert(u"windowSeconds"_s, rounded(static_cast<double>(target.climb->window.count()) / 1000, 1));
+        evidence.insert(u"goroutines"_s, target.facts->trend.back().second);
         findings.add(Code::GoroutinesRising, {target.id}, evidence);
+    }
+}
+
+static void ruleDiskFilling(const RuleInput &input, Findings &findings)
+{
+    for (const TargetInput &target : input.targets) {
+        if (const MachineFact &machine = target.facts->machine.orEmpty();
+            machine.diskSeconds > 0 && machine.isRecentAt(input.utc))
+            findings.add(Code::NodeDiskFilling, {target.id},
+                         QJsonObject{{u"path"_s, machine.disk}, {u"fullSeconds"_s, machine.diskSeconds}});
     }
 }
 
 std::span<const Rule> peerRules()
 {
-    static constexpr Rule rules[] = {ruleClock, ruleErrors, ruleGoroutinesAbovePeers, ruleGoroutinesRising};
+    static constexpr Rule rules[] = {ruleClock, ruleErrors, ruleGoroutinesAbovePeers, ruleGoroutinesRising,
+                                     ruleDiskFilling};
     return rules;
 }
 

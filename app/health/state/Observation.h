@@ -397,7 +397,7 @@ using Fact =
                  SchemaFact, PluginsFact, ClockFact, ComponentsFact, ExpectationFact, DeliveryFact, WebsocketFact,
                  GossipFact, HostnameFact, ProxyConnectionFact, SecretsFact, BalancerFact, LogFact, DatabaseFact,
                  JobFact, WorkloadFact, BackgroundMigrationsFact, StatementsFact, UpstreamFact, HostFact, ProxyFact,
-                 AccessFact, LogSurveyFact, DumpSummary, FileSettings, RecalledFact>;
+                 AccessFact, LogSurveyFact, DumpSummary, FileSettings, RecalledFact, MachineFact>;
 
 /// The meaning of one run of a probe. Immutable.
 struct Observation

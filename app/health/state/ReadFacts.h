@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QMap>
@@ -23,6 +24,26 @@ struct HostFact
     QString reason = {};      ///< why an answer is missing
     bool isUnagreed = false;  ///< nobody has agreed to one of the commands
     bool operator==(const HostFact &) const = default;
+};
+
+/// The figures of a node's machine. Sizes are in bytes, and 0 is unknown.
+struct MachineFact
+{
+    qint64 at = 0; ///< in milliseconds since 1970
+    double uptimeSeconds = 0;
+    int cores = 0;
+    std::optional<double> cpuShare = {}; ///< of all cores, since the reading before
+    /// Of the service if it has a limit of its own, else of the machine.
+    double memoryUsed = 0, memoryLimit = 0;
+    /// While its use rises steadily, until none is left; see Crossing.
+    double memorySeconds = 0, earliestSeconds = 0, latestSeconds = 0;
+    QString disk = {}; ///< where it is mounted: the one that is filling up, or else the fullest
+    double diskUsed = 0, diskFree = 0;
+    double diskSeconds = 0;      ///< until it is full, if that is soon
+    bool isDiskFollowed = false; ///< for long enough to tell that
+
+    bool isRecentAt(const QDateTime &utc) const { return at > 0 && utc.toMSecsSinceEpoch() - at < 15 * 60'000LL; }
+    bool operator==(const MachineFact &) const = default;
 };
 
 /// The way of a request, as seen on the proxy's machine.

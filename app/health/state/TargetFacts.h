@@ -120,6 +120,7 @@ struct TargetFacts
     QDateTime logReadAt; ///< for the present trouble; invalid: `log` has only a status
     Boxed<LogSurveyFact> logSurvey;
     Boxed<HostFact> host;
+    Boxed<MachineFact> machine;
     Boxed<ProxyFact> proxy;
     Boxed<AccessFact> accessLog;
     Boxed<DumpSummary> dump;

@@ -259,7 +259,7 @@ void GoroutineTracker::closeSlot(qint64 slot, double value)
 void GoroutineTracker::remember(const Remembered &past)
 {
     const qint64 slot = past.utc / slotLength;
-    if (m.slot >= 0 && slot >= m.slot)
+    if (past.isReading || (m.slot >= 0 && slot >= m.slot))
         return;
     m.slots.put(slot, past.value, mostSlots);
     if (past.isUsual)

@@ -67,9 +67,12 @@ public:
     {
         qint64 utc = 0; ///< milliseconds since 1970; the value covers the ten minutes around it
         double value = 0;
-        bool isUsual = true; ///< false: was reported as a climb at the time, so it is no baseline for later days
+        bool isUsual = true;    ///< false: was reported as a climb at the time, so it is no baseline for later days
+        bool isReading = false; ///< a single one, from the last minutes of a watch that reported a climb
     };
     void remember(const Remembered &past);
+    /// Goes on reporting the climb that the readings among these show, oldest first, for as long as it lasts.
+    void resume(std::span<const Remembered> past);
 
     /// Climbs over hours and over minutes that the node's own history does not explain. tellClimbs() then compares them
     /// with the node's siblings.

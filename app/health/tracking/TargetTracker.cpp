@@ -184,7 +184,8 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         const auto keepIn = [&](auto &...each) {
             return (keepRead(each, observation.facts.front(), result.isRelevant) || ...);
         };
-        if (keepIn(facts.logSurvey, facts.host, facts.proxy, facts.accessLog, facts.dump, facts.settingsFile)) {
+        if (keepIn(facts.logSurvey, facts.host, facts.proxy, facts.accessLog, facts.dump, facts.settingsFile,
+                   facts.machine)) {
             fillLogStatus(facts);
             return result;
         }

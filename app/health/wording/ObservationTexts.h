@@ -281,7 +281,7 @@ concept OneOf = (std::is_same_v<T, Types> || ...);
 
 /// These have no text, or their readers have hidden the secrets.
 template <OneOf<UpstreamFact, RecalledFact, LogFact, LogSurveyFact, HostFact, ProxyFact, AccessFact, DumpSummary,
-                FileSettings>
+                FileSettings, MachineFact>
               T,
           class Change>
 void each(T &, Change &)

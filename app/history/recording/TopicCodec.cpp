@@ -133,6 +133,41 @@ LogSurveyFact logSurveyIn(const QJsonObject &json)
     return fact;
 }
 
+constexpr std::array<std::pair<QLatin1StringView, double MachineFact::*>, 9> MachineNumbers{
+    {{"uptimeSeconds"_L1, &MachineFact::uptimeSeconds},
+     {"memoryUsed"_L1, &MachineFact::memoryUsed},
+     {"memoryLimit"_L1, &MachineFact::memoryLimit},
+     {"memorySeconds"_L1, &MachineFact::memorySeconds},
+     {"earliestSeconds"_L1, &MachineFact::earliestSeconds},
+     {"latestSeconds"_L1, &MachineFact::latestSeconds},
+     {"diskUsed"_L1, &MachineFact::diskUsed},
+     {"diskFree"_L1, &MachineFact::diskFree},
+     {"diskSeconds"_L1, &MachineFact::diskSeconds}}};
+
+QJsonObject valuesOf(const MachineFact &fact)
+{
+    QJsonObject json{
+        {u"at"_s, fact.at}, {u"cores"_s, fact.cores}, {u"disk"_s, fact.disk}, {u"followed"_s, fact.isDiskFollowed}};
+    if (fact.cpuShare)
+        json.insert(u"cpuShare", *fact.cpuShare);
+    for (const auto &[key, number] : MachineNumbers)
+        json.insert(key, fact.*number);
+    return json;
+}
+
+MachineFact machineFactIn(const QJsonObject &json)
+{
+    MachineFact fact{.at = std::max<qint64>(0, json[u"at"].toInteger()),
+                     .cores = json[u"cores"].toInt(),
+                     .disk = json[u"disk"].toString(),
+                     .isDiskFollowed = json[u"followed"].toBool()};
+    if (json.contains(u"cpuShare"))
+        fact.cpuShare = std::clamp(json[u"cpuShare"].toDouble(), 0.0, 1.0);
+    for (const auto &[key, number] : MachineNumbers)
+        fact.*number = std::clamp(json[key].toDouble(), 0.0, 1e15);
+    return fact;
+}
+
 template <class T>
 std::optional<StoredTopic> topicOf(const Fact &any, QLatin1StringView name)
 {
@@ -151,10 +186,10 @@ std::optional<StoredTopic> StoredTopic::of(const Fact &fact)
 {
     if (const auto *recalled = std::get_if<RecalledFact>(&fact))
         return StoredTopic{u"recalled"_s, recalled->stored};
-    for (const auto &topic :
-         {topicOf<HostFact>(fact, "host"_L1), topicOf<ProxyFact>(fact, "proxy"_L1),
-          topicOf<AccessFact>(fact, "access"_L1), topicOf<LogSurveyFact>(fact, "logs"_L1),
-          topicOf<DumpSummary>(fact, "goroutines"_L1), topicOf<FileSettings>(fact, "settings"_L1)}) {
+    for (const auto &topic : {topicOf<HostFact>(fact, "host"_L1), topicOf<ProxyFact>(fact, "proxy"_L1),
+                              topicOf<AccessFact>(fact, "access"_L1), topicOf<LogSurveyFact>(fact, "logs"_L1),
+                              topicOf<DumpSummary>(fact, "goroutines"_L1), topicOf<FileSettings>(fact, "settings"_L1),
+                              topicOf<MachineFact>(fact, "machine"_L1)}) {
         if (topic)
             return topic;
     }
@@ -167,6 +202,8 @@ std::optional<Fact> StoredTopic::fact() const
         return RecalledFact{values};
     if (name == u"host")
         return hostFactIn(values);
+    if (name == u"machine")
+        return machineFactIn(values);
     if (name == u"proxy")
         return proxyFactIn(values);
     if (name == u"access")

@@ -189,7 +189,12 @@ SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, 
     markBreaks(line.points, begin, begin == 0 ? 0 : coveredUntil - line.points[begin - 1].at,
                own == restarts.end() ? std::span<const qint64>() : std::span(own->second),
                key.metric.endsWith(u"_total"_s));
+    const auto newest = query.keepsNewest && !raw.empty() ? std::optional(line.points.back()) : std::nullopt;
+    if (newest)
+        line.points.pop_back();
     line.points = inColumns(std::move(line.points), from, to, query.columns);
+    if (newest)
+        line.points.push_back(*newest);
     return line;
 }
 

@@ -57,6 +57,7 @@ struct SeriesQuery
     /// spike is lost. 0: all points.
     int columns = 0;
     bool wantsForeign = false; ///< fill the gaps with foreign points; the caller has to mark them
+    bool keepsNewest = false;  ///< the newest sample follows the columns as a point of its own
 };
 
 struct SeriesLine

@@ -199,7 +199,8 @@ bool isWanted(const ProbeSpec &probe, const ClusterFile &file, const std::vector
         // 404: the port is open, but the licence does not include metrics; profiling works without it. Refused:
         // profiling is disabled as well.
         const Outcome *metrics = lastRun(own, u"metrics"_s);
-        return metrics != nullptr && metrics->kind == Outcome::Kind::Absent && isRested(own, probe.id, minute);
+        return metrics != nullptr && metrics->kind == Outcome::Kind::Absent &&
+               isRested(own, probe.id, minute / 4); // often enough to tell a leak in three minutes
     }
     case Topic::Jobs:
         return isFirstLive(file, all, target) && isJobTypeDue(own, probe.id, 5 * minute);

@@ -13,6 +13,11 @@ namespace rollcall {
 
 namespace {
 
+QDateTime asRecorded(const QDateTime &utc)
+{
+    return QDateTime::fromSecsSinceEpoch(utc.toSecsSinceEpoch(), QTimeZone::utc());
+}
+
 bool countsGoroutines(Code code)
 {
     return code == Code::GoroutinesRising || code == Code::GoroutinesAbovePeers || code == Code::GoroutinesWaiting ||
@@ -130,8 +135,10 @@ void GoroutineReader::conclude()
 {
     auto readings = std::move(m_fetch->readings);
     m_fetch.reset();
-    if (const auto peer = readings.extract(m_peer))
+    if (const auto peer = readings.extract(m_peer)) {
         m_nodes[m_peer].dump = std::move(peer.mapped().dump);
+        m_nodes[m_peer].dumpedAt = asRecorded(m_clock.utc());
+    }
     const ClusterStatePtr state = m_watch.state();
     for (auto &[name, reading] : readings) {
         if (const TargetState *node = inspectedNode(*state, name))
@@ -154,8 +161,8 @@ void GoroutineReader::judge(const TargetState &node, DumpFetch::Reading reading)
         const MetricsFact *metrics = current(node.facts.metrics);
         own.told = dumpSummary(
             reading.dump, {lastOf(node.settings.name), lastOf(m_peer), metrics ? metrics->websockets : std::nullopt});
-        own.told.at =
-            QDateTime::fromSecsSinceEpoch(m_clock.utc().toSecsSinceEpoch(), QTimeZone::utc()); // as it is recorded
+        own.told.at = asRecorded(m_clock.utc());
+        own.told.beforeAt = std::exchange(own.dumpedAt, own.told.at);
         own.told.peer = m_peer;
         own.dump = std::move(reading.dump);
     }

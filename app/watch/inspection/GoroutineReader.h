@@ -21,7 +21,8 @@ public:
 private:
     struct Dumped
     {
-        StackDump dump = {};                 ///< the last one, while any node is suspect
+        StackDump dump = {}; ///< the last one, while any node is suspect
+        QDateTime dumpedAt = {};
         TimePoint freeAt = TimePoint::min(); ///< the earliest next request, for whatever reason
         TimePoint dueAt = TimePoint::min();
         Milliseconds pause = Pause;

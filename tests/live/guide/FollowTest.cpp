@@ -92,6 +92,19 @@ TEST_F(Follow, ACompletedRollbackIsASuccessOnlyByItsOwnJournal)
     EXPECT_EQ(statusOf({u"--resume"_s, journal()}), 2);
 }
 
+TEST_F(Follow, OneNodeIsDrainedPutBackAndStarted)
+{
+    const auto stepsOf = [this](const QString &procedure, const QString &node) {
+        Program program(arguments({procedure, node}), environment());
+        EXPECT_TRUE(waitLong([&] { return program.isFinished(); })) << program.out.right(2000).toStdString();
+        EXPECT_EQ(program.status(), 0) << program.errors.toStdString();
+        return done(program);
+    };
+    EXPECT_EQ(stepsOf(u"drain"_s, u"node1"_s), QStringList{u"node1.drain"_s});
+    EXPECT_EQ(stepsOf(u"undrain"_s, u"node1"_s), QStringList{u"node1.undrain"_s});
+    EXPECT_EQ(stepsOf(u"start"_s, u"node1"_s), QStringList{u"node1.start-stopped"_s});
+}
+
 TEST_F(Follow, ALineWithoutEndIsAnsweredOnce)
 {
     Program program(

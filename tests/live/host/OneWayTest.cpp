@@ -11,8 +11,11 @@
 #include "unit/watch/Cluster.h"
 #include "watch/AnswerFetch.h"
 #include "watch/LogTails.h"
+#include "watch/MetricsTunnels.h"
 
 #include <QDir>
+#include <QTcpServer>
+#include <QTcpSocket>
 
 namespace rollcall::test {
 namespace {
@@ -175,6 +178,57 @@ TEST_F(OneWay, EveryReaderSendsItsAgreedTextWithinTheLimit)
     });
     EXPECT_EQ(awaited.join(u'\n').toStdString(), "");
     EXPECT_EQ(mostConnections(), SshLogins::MostOfOneMachine);
+}
+
+TEST_F(OneWay, TheMachinesFiguresComeWithTheLoginForTheLogs)
+{
+    watchEverything();
+    const auto figures = [this] { return m_watch->state()->target(TargetId{0}).facts.machine.orEmpty(); };
+    ASSERT_TRUE(runUntil([&] { return figures().at > 0; }));
+    EXPECT_GT(figures().cores, 0);
+    EXPECT_GT(figures().memoryUsed, 0);
+    EXPECT_GT(figures().diskUsed, 0);
+    for (const QString &name : QDir(m_sshd.path({})).entryList({u"sent.*"_s}))
+        EXPECT_TRUE(!m_sshd.read(name).contains("/proc/stat") || m_sshd.read(name).contains("journalctl"));
+}
+
+TEST_F(OneWay, AMetricsPortIsReadOnTheLoopbackOfItsMachineOrAtItsContainersAddress)
+{
+    tool("docker", "echo 'Addresses 127.0.0.77 '");
+    for (const QString &address : {u"127.0.0.1"_s, u"127.0.0.77"_s}) {
+        QTcpServer port;
+        ASSERT_TRUE(port.listen(QHostAddress(address)));
+        QObject::connect(&port, &QTcpServer::newConnection, [&port] {
+            port.nextPendingConnection()->write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nhere");
+        });
+        ClusterFile file = makeFile(1);
+        file.nodes[0].ssh = u"bastion"_s;
+        file.metrics = MetricsSettings{.port = port.serverPort(), .via = u"ssh"_s};
+        if (address != u"127.0.0.1")
+            file.install = InstallSettings{.kind = InstallSettings::Kind::Docker};
+        bool isAgreed = false;
+        const auto agreed = [&isAgreed](const HostMachine &, const HostCommand &) { return isAgreed; };
+        SshAccess hosts(m_clock, agreed);
+        MetricsTunnels tunnels(m_clock, hosts, agreed, u"ssh"_s, [] {});
+        const auto ask = [&] {
+            tunnels.setFile(file);
+            EXPECT_TRUE(runUntil([&] { return tunnels.isSettled(); }));
+            HttpRequest request;
+            request.url = QUrl(u"http://%1:%2/metrics"_s.arg(hostOf(0)).arg(port.serverPort()));
+            request.timeout = 1h;
+            ProbeSpec spec;
+            spec.request = std::make_shared<const HttpRequest>(request);
+            const ProbeSpecPtr routed = tunnels.routed(file.settings(TargetId{0}), std::make_shared<ProbeSpec>(spec));
+            std::optional<HttpResult> result;
+            const auto client = HttpClient::make(m_clock);
+            const auto call = client->start(std::get<0>(routed->request), [&](HttpResult &&got) { result = got; });
+            EXPECT_TRUE(runUntil([&] { return result.has_value(); }));
+            return result.value_or(HttpResult()).body;
+        };
+        EXPECT_EQ(ask(), "");
+        isAgreed = true;
+        EXPECT_EQ(ask(), "here") << address.toStdString();
+    }
 }
 
 TEST_F(OneWay, ARefusedKeyIsTriedOnceInEachPause)

@@ -183,6 +183,32 @@ TEST_P(FirstUse, ASettingThatChangedWhileItWasClosedIsShownAndLeadsToItsUndoing)
     EXPECT_EQ(usable<QLineEdit>("guideKeys")->text(), u"FileSettings.MaxFileSize=104857600"_s);
 }
 
+TEST_P(FirstUse, ALeakHasARateATimeAndItsStacks)
+{
+    order(u"fault goroutine-leak:node1"_s);
+    const auto leak = [this] {
+        const ClusterStatePtr now = state();
+        const auto found = std::ranges::find(now->findings, Code::GoroutinesRising, &Finding::code);
+        return found == now->findings.end() ? QJsonObject() : found->evidence;
+    };
+    ASSERT_TRUE(await(10min, [&] { return leak().contains(u"function"); })) << headline();
+    EXPECT_FALSE(await(3min, [&] { return leak()[u"doublingSeconds"].toDouble() <= 0; })) << "it comes and goes";
+    EXPECT_GT(leak()[u"perMinute"].toDouble(), 0);
+    const QJsonObject place = state()->target(TargetId{0}).facts.dump.orEmpty().firstPlace();
+    EXPECT_THAT(place[u"sources"][0].toString().toStdString(), testing::ContainsRegex(R"(\.go:[0-9]+$)"));
+}
+
+TEST_P(FirstUse, TheNodesPageOffersToStartItOnceItIsDown)
+{
+    Q_EMIT window.currentPage()->wanted({.page = u"node"_s, .cluster = live.keys().at(0), .target = TargetId{0}});
+    ASSERT_TRUE(await(1min, [this] { return usable<QPushButton>("node-restart") != nullptr; }));
+    EXPECT_FALSE(usable<QPushButton>("node-start"));
+    EXPECT_EQ(usable<QPushButton>("node-drain") != nullptr, isCluster());
+    order(u"fault node-crash:node1"_s);
+    ASSERT_NO_FATAL_FAILURE(press("node-start"));
+    EXPECT_EQ(window.currentPage()->id(), u"guide"_s);
+}
+
 using FirstUseOfACluster = FirstUse;
 INSTANTIATE_TEST_SUITE_P(Sites, FirstUseOfACluster, testing::Values(u"mattermost"_s));
 

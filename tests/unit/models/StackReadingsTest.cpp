@@ -114,13 +114,13 @@ protected:
 TEST_F(StackReadingsTest, ComparesWithAPeerAndWithTheLastDumpAtMostOnceAMinute)
 {
     EXPECT_EQ(read(1, 300), 2U);
-    EXPECT_EQ(firstGroupOfApp2(), u"Push|300|5|"_s);
+    EXPECT_EQ(firstGroupOfApp2(), u"app.(*Queue).Push|300|5|"_s);
     cluster.clock.advance(std::chrono::seconds(59));
     EXPECT_EQ(read(1, 400) + read(0, 400), 0U);
     EXPECT_TRUE(trouble.endsWith(u"in 1 s."));
     cluster.clock.advance(std::chrono::seconds(1));
     EXPECT_EQ(read(1, 450), 2U);
-    EXPECT_EQ(firstGroupOfApp2(), u"Push|450|5|+150"_s);
+    EXPECT_EQ(firstGroupOfApp2(), u"app.(*Queue).Push|450|5|+150"_s);
     cluster.isPast = true;
     EXPECT_EQ(firstGroupOfApp2(), QString());
 }
@@ -131,7 +131,7 @@ TEST_F(StackReadingsTest, AFailureIsExplainedAndKeepsTheLastDump)
     cluster.clock.advance(std::chrono::seconds(60));
     read(1, 0);
     EXPECT_TRUE(trouble.contains(u"HTTP 404"));
-    EXPECT_EQ(firstGroupOfApp2(), u"Push|300|5|"_s);
+    EXPECT_EQ(firstGroupOfApp2(), u"app.(*Queue).Push|300|5|"_s);
     EXPECT_EQ(read(2, 300), 0U);
     EXPECT_TRUE(trouble.contains(u"set the metrics port"));
 }

@@ -47,6 +47,34 @@ QByteArray threads(const QByteArray &state, QByteArray functions)
         .repeated(40);
 }
 
+TEST(Dumps, EachFunctionHasItsFileAndLineWithoutTheBuildersFolders)
+{
+    const QStringList sources{u"rpc/client.go:321"_s, u"main.go:7"_s};
+    EXPECT_EQ(dumpOf("3 @ 0x1 0x2\n#\t0x1\truntime.gopark+0x1\t/go/src/runtime/proc.go:1\n"
+                     "#\t0x1\tnet/rpc.(*Client).Call+0x2e\t/home/me/go/src/net/rpc/client.go:321\n"
+                     "#\t0x2\tmain.post+0x1\t\tmain.go:7\n")
+                  .groups.at(0)
+                  .sources,
+              sources);
+    EXPECT_EQ(dumpOf("goroutine 7 [chan receive]:\nruntime.gopark(0x1)\n\t/go/src/runtime/proc.go:1 +0x1\n"
+                     "net/rpc.(*Client).Call(...)\n\t/home/me/go/src/net/rpc/client.go:321\n"
+                     "main.post()\n\tmain.go:7 +0x1\ncreated by main.main\n\tmain.go:3 +0x1\n")
+                  .groups.at(0)
+                  .sources,
+              sources);
+    EXPECT_EQ(dumpOf(threads("BLOCKED", "a.B.c")).groups.at(0).sources, QStringList{u"A.java:1"_s});
+}
+
+TEST(Dumps, WebSocketsAreOneRow)
+{
+    const QJsonArray rows = dumpSummary(realDump("idle-websockets"), {.websockets = 300}).places;
+    QStringList keys;
+    for (const QJsonValue row : rows)
+        keys << placeKeyOf(row.toObject());
+    EXPECT_EQ(keys.removeDuplicates(), 0);
+    EXPECT_EQ(rows[0][u"waiting"], 900);
+}
+
 TEST(Dumps, HealthyServersAndIdleWebSocketsShowNothing)
 {
     const StackDump full = realDump("healthy-full");

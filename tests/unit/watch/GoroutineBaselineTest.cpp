@@ -129,6 +129,34 @@ TEST_F(GoroutineBaselineTest, WhatWasToldAsAClimbIsNoMeasure)
     EXPECT_TRUE(isClimbTold());
 }
 
+TEST_F(GoroutineBaselineTest, ALeakHasItsForecastAtOnceAfterARestartUnlessItHasEnded)
+{
+    const auto forecastWith = [this](const QByteArray &goroutines) {
+        make(makeFile(1));
+        const qint64 now = m_clock.utc().toMSecsSinceEpoch();
+        m_series.series.clear();
+        for (int i = 0; i < 40; ++i)
+            m_series.add(u"app1"_s, figures::Goroutines, now - 15'000LL * (42 - i), 400 + 20 * i);
+        Incident leak;
+        leak.code = Code::GoroutinesRising;
+        leak.targets = {u"app1"_s};
+        leak.openedAt = m_clock.utc().addSecs(-300);
+        loadGoroutineBaseline(m_series, {leak}, *m_watch);
+        waitForAnswers();
+        waitForAnswers();
+        m_replies[u"/metrics"_s] =
+            FakeHttp::answer(200, "# TYPE go_goroutines gauge\ngo_goroutines " + goroutines + "\n",
+                             "Content-Type: text/plain; version=0.0.4\r\n");
+        m_watch->start();
+        m_clock.advance(10s);
+        const ClusterStatePtr state = m_watch->state();
+        const auto found = std::ranges::find(state->findings, Code::GoroutinesRising, &Finding::code);
+        return found == state->findings.end() ? 0 : found->evidence[u"doublingSeconds"].toDouble();
+    };
+    EXPECT_NEAR(forecastWith("1240"), 900, 60);
+    EXPECT_EQ(forecastWith("400"), 0);
+}
+
 TEST_F(GoroutineBaselineTest, AWatchThatIsGoneIsNotTold)
 {
     m_series.isHeld = true;

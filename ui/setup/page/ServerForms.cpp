@@ -174,9 +174,17 @@ class MetricsForm final : public SetupForm
 
 public:
     explicit MetricsForm(const Parts &parts)
-        : SetupForm(parts, tr("Save and Test")), m_written(before().metrics.value_or(MetricsSettings()))
+        : SetupForm(parts, tr("Save and Test")),
+          m_written(before().metrics.value_or(MetricsSettings())),
+          m_isViaSsh(isFreeServer(*parts.state))
     {
-        addText(AccessHelp::of(before().product).metrics);
+        addText(!m_isViaSsh ? AccessHelp::of(before().product).metrics
+                : before().settings(TargetId{0}).install.kind == InstallSettings::Kind::Docker
+                    ? tr("Set MetricsSettings.Enable to true on the server, and do not publish the port: it asks for "
+                         "no login. Rollcall reads it over ssh, at the container's address.")
+                    : tr("On the server, first set MetricsSettings.ListenAddress to 127.0.0.1 and a free port, such as "
+                         "127.0.0.1:8067: it asks for no login. Then set MetricsSettings.Enable to true. Rollcall "
+                         "reads the port over ssh."));
         if (std::ranges::any_of(before().nodes, [](const Node &node) { return node.metrics.has_value(); }))
             addText(tr("Some nodes have their own setting. Change it in the row Nodes."), Label::Role::Caption);
         if (profileOf(before().product).hasMetrics)
@@ -190,8 +198,12 @@ private:
         const int port = m_port ? m_port->text().remove(u':').toUShort() : m_written.port;
         if (port == 0)
             return tr("Enter a port from 1 to 65535.");
+        if (m_isViaSsh && before().settings(TargetId{0}).ssh.isEmpty())
+            return tr("First enter a login in the row “Hosts, over ssh”.");
         if (m_change->draft().value(u"metrics"_s).isBool())
             m_change->draft().setValue(u"metrics"_s, QJsonValue::Undefined);
+        if (m_isViaSsh)
+            m_change->draft().setValue(u"metrics.via"_s, u"ssh"_s);
         if (port != m_written.port)
             m_change->draft().setValue(u"metrics.port"_s, port);
         return {};
@@ -200,6 +212,7 @@ private:
     void test(const ClusterFile &file) override { testTargets(file, {}); }
 
     MetricsSettings m_written;
+    bool m_isViaSsh;
     QLineEdit *m_port = nullptr; ///< null: the product has a fixed one
 };
 

@@ -253,6 +253,7 @@ QWidget *SetupPage::newForm(const SetupRow &row)
     case Kind::Canary:
         return newCanaryForm(parts);
     case Kind::Metrics:
+    case Kind::Goroutines:
         return newMetricsForm(parts);
     case Kind::Proxy:
         return newProxyForm(parts);
