@@ -5343,6 +5343,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Trends, leaks and stacks, without a licence</source>
         <translation>Verläufe, Lecks und Stacks, ohne Lizenz</translation>
     </message>
+    <message>
+        <source>Counted over ssh. Make sure that the port is not published</source>
+        <translation>Werden über ssh gezählt. Achten Sie darauf, dass der Port nicht veröffentlicht ist</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>

@@ -5343,6 +5343,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Trends, leaks and stacks, without a licence</source>
         <translation>Tendencias, fugas y pilas, sin licencia</translation>
     </message>
+    <message>
+        <source>Counted over ssh. Make sure that the port is not published</source>
+        <translation>Se cuentan por ssh. Compruebe que el puerto no esté publicado</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>

@@ -4235,7 +4235,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>Set MetricsSettings.Enable to true on the server, and do not publish the port: it asks for no login. Rollcall reads it over ssh, at the container&apos;s address.</source>
-        <translation>Mettez MetricsSettings.Enable à true sur le serveur, sans publier le port : il ne demande aucune authentification. Rollcall le lit par ssh, à l’adresse du conteneur.</translation>
+        <translation>Mettez MetricsSettings.Enable à true sur le serveur, sans publier le port&#xa0;: il ne demande aucune authentification. Rollcall le lit par ssh, à l’adresse du conteneur.</translation>
     </message>
     <message>
         <source>On the server, first set MetricsSettings.ListenAddress to 127.0.0.1 and a free port, such as 127.0.0.1:8067: it asks for no login. Then set MetricsSettings.Enable to true. Rollcall reads the port over ssh.</source>
@@ -4243,7 +4243,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>First enter a login in the row “Hosts, over ssh”.</source>
-        <translation>Saisissez d’abord un identifiant à la ligne « Hôtes, par ssh ».</translation>
+        <translation>Saisissez d’abord un identifiant à la ligne «&#xa0;Hôtes, par ssh&#xa0;».</translation>
     </message>
 </context>
 <context>
@@ -5342,6 +5342,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Trends, leaks and stacks, without a licence</source>
         <translation>Tendances, fuites et piles, sans licence</translation>
+    </message>
+    <message>
+        <source>Counted over ssh. Make sure that the port is not published</source>
+        <translation>Comptées par ssh. Vérifiez que le port n’est pas publié</translation>
     </message>
 </context>
 <context>

@@ -5323,6 +5323,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Trends, leaks and stacks, without a licence</source>
         <translation>推移、リーク、スタック（ライセンス不要）</translation>
     </message>
+    <message>
+        <source>Counted over ssh. Make sure that the port is not published</source>
+        <translation>ssh 経由で計測中。ポートを公開していないことを確認してください</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>

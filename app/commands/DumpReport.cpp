@@ -147,8 +147,10 @@ void printDumps(const std::vector<NodeDumps> &nodes, bool showsStacks, Output &o
             const StackGroup &group = dump.groups[i];
             rest -= group.count;
             lines.append(stackGroupLine(group, dump.isJava, peers.of(group)));
-            for (const QString &function : showsStacks ? group.stack : QStringList())
-                lines.append(QString(18, u' ') + function);
+            for (qsizetype frame = 0; showsStacks && frame < group.stack.size(); ++frame) {
+                const QString source = group.sources.value(frame);
+                lines.append(QString(18, u' ') + group.stack[frame] + (source.isEmpty() ? u""_s : u"  "_s) + source);
+            }
             flush();
         }
         if (rest > 0)

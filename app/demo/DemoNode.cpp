@@ -68,6 +68,11 @@ DemoNode::DemoNode(SharedState &world, int index)
 
 DemoNode::~DemoNode() = default;
 
+QByteArray DemoNode::listedName() const
+{
+    return m_life.release().isRecorded() ? hostname() : clusterAddress().toString().toLatin1();
+}
+
 QByteArray DemoNode::hostname() const
 {
     // Containers are named by their ids.
@@ -90,11 +95,9 @@ QByteArray DemoNode::statusRow() const
     const QByteArray port = m_life.release().isRecorded()
                                 ? QByteArray()
                                 : QByteArray(':' + QByteArray::number(m_world.gossip ? gossipPort() : 8074));
-    // By default a node calls itself by its address. The recorded cluster has UseIPAddress off.
-    const QByteArray listedName = m_life.release().isRecorded() ? hostname() : clusterAddress().toString().toLatin1();
     return "{\"id\":\"" + m_clusterId + "\",\"version\":\"" + version() + schema + "\",\"config_hash\":\"" +
            m_config.configHash() + "\",\"ipaddress\":\"" + clusterAddress().toString().toLatin1() + port +
-           "\",\"hostname\":\"" + listedName + "\"}";
+           "\",\"hostname\":\"" + listedName() + "\"}";
 }
 
 QByteArray DemoNode::versionId() const

@@ -59,6 +59,8 @@ public:
     QString name() const { return m_name; }
     /// As the node and its peers know it.
     QByteArray hostname() const;
+    /// In member lists and logs. By default that is its address; the recorded cluster has UseIPAddress off.
+    QByteArray listedName() const;
     /// At which its peers know it.
     QHostAddress clusterAddress() const;
     QByteArray clusterId() const { return m_clusterId; }

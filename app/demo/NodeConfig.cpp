@@ -16,7 +16,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QByteArrayView RecordedVersion = "5.35.4";
-constexpr int Threshold = 500; ///< of goroutines, while the fault that goes over it is on
 
 QByteArray digest(const QByteArray &text, bool isLong = false)
 {
@@ -217,12 +216,13 @@ QByteArray NodeConfig::recordedConfiguration() const
     replace("127.0.0.2:8065", own + ":" + QByteArray::number(m_node.apiPort()));
     replace("127.0.0.2:8067", own + ":" + QByteArray::number(m_node.metricsPort()));
     replace("127.0.0.2", own);
-    replace("mm-node-1", m_node.machineName());
+    replace("mm-node-1", m_node.life().release().isRecorded() ? m_node.machineName() : QByteArray());
     replace("/mattermost/n1/", "/mattermost/n" + QByteArray::number(m_node.index() + 1) + "/");
     const bool isGuarded = std::any_of(m_world.nodes.begin(), m_world.nodes.end(),
                                        [](const auto &node) { return node->has(Trouble::GoroutinesOverThreshold); });
     if (isGuarded)
-        replace(R"("GoroutineHealthThreshold":-1)", "\"GoroutineHealthThreshold\":" + QByteArray::number(Threshold));
+        replace(R"("GoroutineHealthThreshold":-1)",
+                "\"GoroutineHealthThreshold\":" + QByteArray::number(m_world.isFree ? 500 : 6500));
     return body;
 }
 

@@ -89,7 +89,7 @@ HttpAnswer NodeDiagnostics::listedLog(const HttpQuestion &question) const
         const QByteArray rule(107, '-');
         const QList<QByteArray> all = log.trimmed().split('\n');
         if (!m_node.life().release().isRecorded())
-            lines += {rule, rule, node.hostname(), rule, rule};
+            lines += {rule, rule, node.listedName(), rule, rule};
         lines += all.mid(std::max<qsizetype>(0, all.size() - most));
     };
     add(m_node, ownLog());

@@ -156,7 +156,7 @@ void writeTrouble(Writer &log, const NodeStory &story, const NodeStory::Chapter 
         return;
     case Trouble::GoroutinesOverThreshold:
         log.repeat(chapter, "warn", "app/health.go:19", "The number of running goroutines is over the health threshold",
-                   R"("goroutines":731,"health_threshold":500)");
+                   R"("goroutines":9503,"health_threshold":6500)");
         return;
     case Trouble::GossipSplit:
     case Trouble::GossipAlone:

@@ -167,7 +167,9 @@ void addFigures(CommandList &list, const HostMachine &machine)
         return;
     const QMap<QString, QString> &reading = Operations::ofService(machine.install).reading;
     const bool isContainer = machine.install.kind == InstallSettings::Kind::Docker;
-    const QString folders = isContainer ? u"/var/lib/docker"_s : u"{path} {data} "_s + profile.host.folders.join(u' ');
+    const QString folders = !isContainer ? u"{path} {data} "_s + profile.host.folders.join(u' ')
+                            : machine.install.composeFiles.isEmpty() ? u"/var/lib/docker"_s
+                                                                     : u"/var/lib/docker {composeFolder}"_s;
     list.add(FiguresCommand, u"CPU, memory, disks and uptime"_s,
              uR"-(head -n 1 /proc/stat; echo "Uptime $(cat /proc/uptime)"; echo "Cores $(nproc)"; )-"
              uR"(grep -E "^Mem(Total|Available):" /proc/meminfo; timeout 5 df -Pk / %1 2>/dev/null; true)"_s.arg(
@@ -175,7 +177,7 @@ void addFigures(CommandList &list, const HostMachine &machine)
     // It prints something without version 2 of control groups too, so that root is not tried for that.
     list.add(MemoryCommand, u"the memory that the server uses, and its limit"_s,
              uR"-(p=%1; [ -e "$p/cgroup" ] && echo Running && )-"
-             uR"-(cd "/sys/fs/cgroup$(sed -n "s/^0:://p" "$p/cgroup")" && )-"
+             uR"-(cd "/sys/fs/cgroup$(grep "^0::" "$p/cgroup" | cut -c 4-)" && )-"
              uR"(grep -sH . memory.max && grep "^anon " memory.stat; true)"_s.arg(reading.value(u"process"_s)));
     if (isContainer)
         list.add(AddressCommand, u"the address of its container"_s, reading.value(u"address"_s));

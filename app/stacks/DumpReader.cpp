@@ -43,6 +43,15 @@ View lastWord(View text)
     return text.substr(from);
 }
 
+/// The same where syslog may have escaped the tabs.
+View lastField(View text)
+{
+    constexpr View SyslogTab = "#011";
+    const View word = lastWord(text);
+    const std::size_t tab = word.rfind(SyslogTab);
+    return tab == Nowhere ? word : word.substr(tab + SyslogTab.size());
+}
+
 int leadingNumber(View text)
 {
     int number = 0;
@@ -64,10 +73,7 @@ View countedFrame(View line)
     const std::size_t end = line.find("+0x");
     if (end == Nowhere || line.find('#') > end)
         return {};
-    constexpr View SyslogTab = "#011";
-    const View word = lastWord(line.substr(0, end));
-    const std::size_t tab = word.rfind(SyslogTab);
-    return tab == Nowhere ? word : word.substr(tab + SyslogTab.size());
+    return lastField(line.substr(0, end));
 }
 
 /// Where the arguments begin. A pager ends the lines that it cuts with `>`.
@@ -101,7 +107,7 @@ View goSourceIn(View line)
     const std::size_t suffix = line.rfind(".go:");
     if (suffix == Nowhere)
         return {};
-    const View path = lastWord(line.substr(0, line.find_first_not_of("0123456789", suffix + 4)));
+    const View path = lastField(line.substr(0, line.find_first_not_of("0123456789", suffix + 4)));
     const std::size_t file = path.rfind('/');
     return file == Nowhere || file == 0 ? path : path.substr(path.rfind('/', file - 1) + 1);
 }
@@ -159,11 +165,12 @@ void DumpReader::takeLine(Line line)
         return;
     const bool isGo = m_form == Form::Goroutine;
     m_isAfterCall = m_isAfterCall && (isGo || !(holds(line, ".go:") || line.ends_with('>')));
+    if (isGo && m_lacksSource)
+        takeSource(goSourceIn(line));
     if (isGo && holds(line, ".go:") && (line.starts_with('\t') || holds(line, " +0x"))) {
         if (m_frames == 0 && m_strayLines == 0 && !m_isAfterCall)
             --m_order;
         m_dump.isPartial |= !std::exchange(m_isAfterCall, false);
-        takeSource(goSourceIn(line));
     } else if (takeFrame(line)) {
         m_strayLines = 0;
     } else if (isGo && holds(line, "created by ")) {
@@ -196,7 +203,6 @@ bool DumpReader::takeFrame(Line line)
     m_isAfterCall |= m_form == Form::Goroutine && !name.empty();
     if (!holds(name, "."))
         return false;
-    takeSource({});
     if (m_dump.isJava && name.starts_with("java.lang.") && name.ends_with("Thread.run"))
         m_order += m_frames > 0 ? 1 : -1;
     if (m_form == Form::Deadlock) {

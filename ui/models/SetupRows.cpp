@@ -152,6 +152,9 @@ SetupRow goroutinesRow(const TargetState &server)
         return {RowKind::Goroutines, RowStatus::Trouble,
                 SetupRow::tr("Port %1 listens on all addresses, and asks for no login")
                     .arg(address.section(u':', -1).toUShort())};
+    if (isCounted && isOnAll)
+        return {RowKind::Goroutines, RowStatus::Done,
+                SetupRow::tr("Counted over ssh. Make sure that the port is not published")};
     if (isCounted)
         return {RowKind::Goroutines, RowStatus::Done,
                 isViaSsh ? SetupRow::tr("Counted over ssh") : SetupRow::tr("Counted")};

@@ -248,13 +248,14 @@ private:
             addPair(name, m_problem.cause().evidence[key].toVariant().toString());
     }
 
-    /// Whether a step of the advice is this operation, on the one node that the problem is about.
-    bool advises(const char *operation) const
+    /// The guide takes a node out of the proxy first, which only makes sense while it answers.
+    bool advisesRestart() const
     {
         const Finding &cause = m_problem.cause();
-        if (cause.targets.size() != 1 || !m_state.file->isNode(cause.targets.front()) || m_state.file->kubernetes)
+        if (cause.targets.size() != 1 || !m_state.file->isNode(cause.targets.front()) ||
+            cause.code == Code::NodeUnreachable || m_state.file->kubernetes)
             return false;
-        const QString command = AdviceContext(m_phrases, cause).step({"", operation, Where::Node}).command;
+        const QString command = AdviceContext(m_phrases, cause).step({"", "{service.restart}", Where::Node}).command;
         return !command.isEmpty() && std::ranges::count(m_story.advice, command, &Step::command) > 0;
     }
 
@@ -301,9 +302,10 @@ private:
             offerUpgrade();
         else if (isGuided && isRepairable(m_state, cause))
             offerOnNode(u"config-repair"_s, ProblemSheet::tr("Repair %1…"), ProblemSheet::tr("Repair…"));
-        else if (cause.code != Code::NodeUnreachable && advises("{service.restart}")) // it has to be drained first
+        else if (advisesRestart())
             offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));
-        else if (cause.evidence.contains(u"hostCause") && (advises("{service.start}") || advises("{service.retry}")))
+        else if (cause.targets.size() == 1 &&
+                 (cause.evidence[u"hostCause"] == "stopped"_L1 || cause.evidence[u"hostCause"] == "killed"_L1))
             offerOnNode(u"start"_s, ProblemSheet::tr("Start %1…"), ProblemSheet::tr("Start…"));
     }
 

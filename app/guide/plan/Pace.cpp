@@ -41,7 +41,7 @@ QString paceKeyOf(const ProcedureStep &step)
         return {}; // it is different each time
     if (step.traits.has(PlanTrait::BacksUp) && step.traits.has(PlanTrait::CopiesDatabase))
         return u"backup"_s;
-    if (endsWith(GateKind::Restarted) && !step.traits.has(PlanTrait::Reboots))
+    if ((endsWith(GateKind::Restarted) && !step.traits.has(PlanTrait::Reboots)) || step.name() == u"start-stopped")
         return u"start"_s;
     return step.name().startsWith(u"stop") && endsWith(GateKind::Stopped) ? u"stop"_s : step.name();
 }

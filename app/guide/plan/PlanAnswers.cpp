@@ -73,7 +73,7 @@ public:
             return unknown(notKnown);
         const bool isStaged = m_plan.path.size() > 1;
         QStringList basis;
-        if (isTimed())
+        if (isTimed() && m_pace.measured.count() > 0)
             basis << say(
                 m_pace.isBackupLongest && m_pace.measured > knownTime(soak) / 2
                     ? QT_TRANSLATE_NOOP("Wording", "That is what its steps last took here, most of it the backup.")
@@ -94,7 +94,8 @@ public:
             const QString text = say(isStaged ? QT_TRANSLATE_NOOP("Wording", "The first stage takes about {value}.")
                                               : QT_TRANSLATE_NOOP("Wording", "It takes about {value}."),
                                      seconds);
-            return {{text, {basis.join(u' ')}, Tone::Good}, about(seconds), isStaged ? text : u""_s};
+            const QStringList details = basis.isEmpty() ? basis : QStringList{basis.join(u' ')};
+            return {{text, details, Tone::Good}, about(seconds), isStaged ? text : u""_s};
         }
         const double least = 60.0 * minutes(soak).value_or(0);
         if (least == 0)

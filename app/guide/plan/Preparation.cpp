@@ -4,6 +4,7 @@
 
 #include "audit/Audit.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/Roles.h"
 #include "diagnosis/Diagnosis.h"
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
@@ -123,6 +124,20 @@ void dropAppliedMigrations(Preparation &made)
     }
 }
 
+/// The step's conditions would hold it back too, but its commands can also be copied from the plan.
+Result<void> checkOthersServe(const QString &name, const ClusterState &state)
+{
+    const auto node = std::ranges::find(state.targets, name, [](const auto &each) { return each->settings.name; });
+    const auto mayServe = [&](const TargetStatePtr &other) {
+        return other != *node && other->settings.isNode() && standsIn(other->settings, (*node)->settings) &&
+               other->facts.reachability.kind != Reachability::Kind::Down &&
+               !std::ranges::contains(other->findings, Code::ProxyNodeNotReached, &Finding::code);
+    };
+    if (node == state.targets.end() || std::ranges::any_of(state.targets, mayServe))
+        return {};
+    return Error{u"procedure.node"_s, u"no other node can take the users of %1"_s.arg(Wording::plain(name))};
+}
+
 /// What only some procedures need of the running cluster. An error refuses the plan.
 Result<void> completeStage(ProcedureRequest &stage, const ClusterState &state)
 {
@@ -138,6 +153,8 @@ Result<void> completeStage(ProcedureRequest &stage, const ClusterState &state)
     } else if (stage.kind().isReconfiguration()) {
         keepOwnSettings(stage, state);
         return wantedsettings::complete(stage, state);
+    } else if (stage.procedure == "drain"_L1) {
+        return checkOthersServe(stage.node, state);
     }
     return {};
 }

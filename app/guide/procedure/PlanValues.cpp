@@ -388,6 +388,8 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
         return answer(databaseHost() != m_nodes.order.front());
     if (name == "dbService"_L1)
         return known(databaseServiceOf(m_file));
+    if (name == "followsStop"_L1)
+        return answer(m_request.procedure != "start"_L1);
     if (name == "hasProxy"_L1)
         return answer(m_file.hasProxy());
     if (name == "hasStatistics"_L1)

@@ -42,7 +42,9 @@ void DumpFetch::take(const QString &node, StackDump dump, const HttpResult &resu
     dump.isPartial = dump.isPartial || !result.answered();
     cleanTexts(dump, [this](const QString &text) { return m_redaction->text(text); });
     if (dump.groups.empty())
-        readings[node].failure = result.answered() ? u"HTTP %1"_s.arg(result.status) : failureName(result.failure);
+        readings[node].failure = result.answered()                           ? u"HTTP %1"_s.arg(result.status)
+                                 : result.failure == NetFailure::ProxyFailed ? u"the ssh tunnel or the proxy failed"_s
+                                                                             : failureName(result.failure);
     readings[node].dump = std::move(dump);
     if (--m_open == 0)
         std::exchange(m_done, {})();

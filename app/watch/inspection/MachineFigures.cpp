@@ -32,12 +32,12 @@ void extendPoints(std::vector<std::pair<double, double>> &points, qint64 at, dou
         points.emplace_back(minute, value);
 }
 
-/// Absent unless the values rise steadily, and still do.
-std::optional<Crossing> steadyCrossing(std::span<const std::pair<double, double>> points, double limit)
+/// Absent unless the values rise steadily, and still do. If they did before, less is asked.
+std::optional<Crossing> steadyCrossing(std::span<const std::pair<double, double>> points, double limit, bool didRise)
 {
     const std::optional<LineFit> fit = fitLine(points);
-    if (!fit || fit->rising < 0.85 || fit->slope < 4 * fit->slopeError || fit->recent < 0.5 * fit->slope ||
-        fit->end + 7 * DayMinutes * fit->slope < limit)
+    if (!fit || fit->rising < (didRise ? 0.7 : 0.85) || fit->slope < (didRise ? 2 : 4) * fit->slopeError ||
+        fit->recent < (didRise ? 0.3 : 0.5) * fit->slope || fit->end + 7 * DayMinutes * fit->slope < limit)
         return std::nullopt;
     return crossingOf({.perMinute = fit->slope,
                        .slopeError = fit->slopeError,
@@ -98,9 +98,11 @@ void MachineFigures::followMemory(MachineFact &fact)
         m_memory.clear();
     extendPoints(m_memory, fact.at, fact.memoryUsed, MemoryMinutes);
     // The rise may have begun only lately.
-    const auto crossing = steadyCrossing(m_memory, fact.memoryLimit).or_else([&] {
-        return steadyCrossing(std::span(m_memory).last(std::min(Fewest, m_memory.size())), fact.memoryLimit);
+    const auto crossing = steadyCrossing(m_memory, fact.memoryLimit, m_didMemoryRise).or_else([&] {
+        return steadyCrossing(std::span(m_memory).last(std::min(Fewest, m_memory.size())), fact.memoryLimit,
+                              m_didMemoryRise);
     });
+    m_didMemoryRise = crossing.has_value();
     if (!crossing)
         return;
     fact.memorySeconds = wholeSeconds(crossing->expected);
@@ -116,7 +118,7 @@ void MachineFigures::followDisk(MachineFact &fact, const QString &mount, double 
     extendPoints(disk.used, fact.at, used, DiskMinutes);
     // A backup also writes fast, but not for an hour.
     const bool isFollowed = disk.used.back().first - disk.used.front().first >= DiskMinutes / 2;
-    const auto crossing = isFollowed ? steadyCrossing(disk.used, used + free) : std::nullopt;
+    const auto crossing = isFollowed ? steadyCrossing(disk.used, used + free, disk.isFilling) : std::nullopt;
     disk.isFilling = crossing && crossing->expected <= std::chrono::hours(disk.isFilling ? 36 : 24);
     const double seconds = disk.isFilling ? wholeSeconds(crossing->expected) : 0;
     const bool isWorse = seconds > 0 || fact.diskSeconds > 0

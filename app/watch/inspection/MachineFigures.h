@@ -29,6 +29,7 @@ private:
     double m_busyTicks = 0, m_allTicks = 0;
     double m_memoryLimit = 0;
     Points m_memory;
+    bool m_didMemoryRise = false;
     std::map<QString, Disk> m_disks; ///< by where they are mounted
 };
 

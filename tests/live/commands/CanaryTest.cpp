@@ -132,7 +132,7 @@ TEST(LiveCanary, LostMessagesNameTheNodeThatGetsNone)
     EXPECT_EQ(finding["evidence"_L1]["from"_L1].toArray(), (QJsonArray{u"node1"_s, u"node3"_s}));
     EXPECT_EQ(finding["evidence"_L1]["to"_L1].toArray(), QJsonArray{u"node2"_s});
     EXPECT_EQ(check.report["verdict"_L1].toString().toStdString(),
-              "node2 receives nothing from node1 and node3; node1 and node3 are healthy on 10.11.15.");
+              "node2 receives nothing from node1 and node3; node1 and node3 are healthy on 11.7.8.");
     EXPECT_TRUE(check.matrix().contains(u"node1>node2 2/2"_s));
     EXPECT_TRUE(check.matrix().contains(u"node2>node1 1/0"_s));
     EXPECT_LT(check.waited, 2 * 3s + 2s + 1s);

@@ -116,7 +116,7 @@ TEST(Commands, CheckPrintsTheVerdictAndALineForEachNodeAndFinding)
     const QList<QByteArray> lines = program.lines();
     ASSERT_GE(lines.size(), 14) << program.out.toStdString(); // verdict, impact, empty, six targets, activities, gaps
     EXPECT_THAT(lines[0].toStdString(), testing::StartsWith("OK: "));
-    EXPECT_THAT(lines[3].toStdString(), testing::StartsWith("  ok        node1  10.11.15, "));
+    EXPECT_THAT(lines[3].toStdString(), testing::StartsWith("  ok        node1  11.7.8, "));
     EXPECT_THAT(lines[6].toStdString(), testing::StartsWith("  ok        proxy"));
     EXPECT_THAT(lines[7].toStdString(),
                 testing::StartsWith("  ok        db1    primary, 16.4")); // may take no virtual time
@@ -232,7 +232,7 @@ TEST(Watch, SaysEverythingFirstThenEachChangeWithinAnInterval)
     ASSERT_TRUE(waitUntil([&] { return last()["state"_L1] == u"critical"_s; }));
     EXPECT_LE(watch.waited(), 6s);
     // node2's version counts only while its last answer is recent, and without it node1 is named first.
-    EXPECT_THAT(last()["verdict"_L1].toString().toStdString(), testing::ContainsRegex("node3 (runs )?10\\.12\\.1"));
+    EXPECT_THAT(last()["verdict"_L1].toString().toStdString(), testing::ContainsRegex("node3 (runs )?11\\.6\\.1"));
 
     EXPECT_LT(endWith(watch, SIGTERM), 1s);
     EXPECT_EQ(watch.status(), 2); // the last state's

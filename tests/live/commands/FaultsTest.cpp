@@ -51,7 +51,7 @@ TEST(Faults, OneServerNamesItsDeadFileStoreAsAClusterDoes)
 
 TEST(Faults, OneNodeAndItsBundleNameASlowActivity)
 {
-    VirtualDemo demo(u"plugin-slow"_s, {.nodes = 1});
+    VirtualDemo demo(u"plugin-slow"_s, {.nodes = 1, .load = 30});
     VirtualCommand check(demo, {u"check"_s});
     ASSERT_EQ(check.status(), 1);
     const auto namesIt = testing::ContainsRegex("Slow: Post [0-9]+/min, 3.0 s on average");

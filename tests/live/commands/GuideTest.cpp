@@ -36,7 +36,7 @@ TEST(GuideCommand, ARefusedUpgradeComesWithItsReasonAndTheLegalPath)
 
 TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
 {
-    Program program({u"guide"_s, u"--demo"_s, u"upgrade"_s, u"--to"_s, u"10.11.15"_s, u"--json"_s});
+    Program program({u"guide"_s, u"--demo"_s, u"upgrade"_s, u"--to"_s, u"11.7.8"_s, u"--json"_s});
     EXPECT_EQ(program.status(), 2) << program.errors.toStdString();
     EXPECT_EQ(program.json().value(u"reasons"_s)[0][u"code"_s], u"plan.nothing_to_do"_s);
     EXPECT_EQ(program.json().value(u"path"_s), QJsonArray());
@@ -44,15 +44,24 @@ TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
 
 TEST(GuideCommand, SaysNotNowDuringACriticalProblemButDoesNotRefuse)
 {
-    VirtualCommand program(u"guide --demo --fault ldap-down upgrade --to 11.7.13"_s.split(u' '));
+    VirtualCommand program(u"guide --demo --fault s3-down upgrade --to 11.7.13"_s.split(u' '));
     EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
-    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*LDAP"));
+    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*S3"));
+}
+
+TEST(GuideCommand, RefusesToDrainTheLastNodeThatServes)
+{
+    VirtualCommand last(u"guide --demo --fault node-crash:node2 --fault node-crash:node3 drain node1"_s.split(u' '));
+    EXPECT_EQ(last.status(), 2);
+    EXPECT_THAT(QByteArray(last.out + last.errors).toStdString(),
+                testing::HasSubstr("no other node can take the users of node1"));
 }
 
 TEST(GuideCommand, AsksForTheDatabasesVersionOnlyIfItIsNotKnown)
 {
     const PingCluster cluster("10.11.15", 2);
-    for (const auto &[file, commands] : {std::pair(u"--demo"_s, 0), {cluster.path(), 1}}) {
+    DemoProgram older({u"--release"_s, u"10.11.15"_s});
+    for (const auto &[file, commands] : {std::pair(older.file(), 0), {cluster.path(), 1}}) {
         Program program({u"guide"_s, file, u"upgrade-with-downtime"_s, u"--to"_s, u"11.7.13"_s, u"--json"_s});
         EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
         EXPECT_EQ(program.json().value(u"steps"_s)[0][u"commands"_s].toArray().size(), commands);

@@ -174,7 +174,7 @@ TEST(Products, AMixedFileIsReportedProductByProduct)
         EXPECT_EQ(node["state"_L1].toString().toStdString(), "ok");
         versions[product] = node["version"_L1].toString().toStdString();
     }
-    EXPECT_THAT(versions, testing::ElementsAre(std::pair("gitlab", "18.1.1-ee"), std::pair("mattermost", "10.11.15"),
+    EXPECT_THAT(versions, testing::ElementsAre(std::pair("gitlab", "18.1.1-ee"), std::pair("mattermost", "11.7.8"),
                                                std::pair("portus", "2.4.3"), std::pair("wso2-apim", "4.6.0"),
                                                std::pair("wso2-mi", "4.2.0")));
     EXPECT_TRUE(report["findings"_L1].toArray().isEmpty()) << "versions of two products are never compared";

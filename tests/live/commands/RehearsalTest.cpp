@@ -137,7 +137,7 @@ TEST_F(LiveRehearsal, RunsTheProductThatWasAskedFor)
 TEST_F(LiveRehearsal, RunsTheVersionThatWasAskedFor)
 {
     auto first = client(true);
-    EXPECT_EQ(first->release(), u"10.11.15"_s);
+    EXPECT_EQ(first->release(), u"11.7.8"_s);
     client(true, u"11.7.9"_s);
     EXPECT_EQ(std::exchange(failures, {}), QStringList{u"rehearsal.other_release"_s});
     EXPECT_EQ(say(*first, u"status"_s), u"no faults"_s) << "it is not taken from whoever uses it";
@@ -177,7 +177,7 @@ TEST_F(LiveRehearsal, AKilledOneIsNoticedAndReplaced)
     one->open();
     ASSERT_TRUE(waitUntil([&] { return one->isOpen() || !failures.isEmpty(); }));
     ASSERT_TRUE(one->isOpen());
-    EXPECT_EQ(one->nodes().front().running, u"10.11.15"_s);
+    EXPECT_EQ(one->nodes().front().running, u"11.7.8"_s);
     say(*one, u"quit"_s);
 }
 

@@ -20,8 +20,8 @@ const std::vector<QStringList> &answering()
         {u"check"_s, u"--demo"_s, u"--json"_s},
         {u"watch"_s, u"--demo"_s},
         {u"audit"_s, u"--demo"_s},
-        {u"guide"_s, u"--demo"_s, u"upgrade"_s, u"--to"_s, u"10.11.15"_s},
-        {u"guide"_s, u"--demo"_s, u"upgrade"_s, u"--to"_s, u"10.11.15"_s, u"--json"_s},
+        {u"guide"_s, u"--demo"_s, u"upgrade"_s, u"--to"_s, u"11.7.8"_s},
+        {u"guide"_s, u"--demo"_s, u"upgrade"_s, u"--to"_s, u"11.7.8"_s, u"--json"_s},
         {u"demo"_s},
     };
     return commands;

@@ -34,7 +34,7 @@ inline void expectCheckSays(const QString &fault, const CheckResult &expected)
     if (expected.status < 0)
         return;
     SCOPED_TRACE(fault.toStdString());
-    VirtualDemo demo(fault);
+    VirtualDemo demo(fault, {.load = 30}); // so that the one second between its two readings has every activity
     VirtualCommand check(demo, {u"check"_s, u"--json"_s});
     QFile secret(QJsonDocument::fromJson(demo.cluster.clusterFile())[u"token"][u"file"].toString());
     ASSERT_TRUE(secret.open(QFile::ReadOnly));

@@ -111,7 +111,8 @@ TEST_F(Printed, EveryCommandTakesItsFlags)
         captured(u"^  rollcall ([a-z]+)"_s, QString::fromUtf8(printed(u"help/rollcall.txt"_s)));
     EXPECT_EQ(commands.size(), 21U);
     for (const QString &command : commands) {
-        const QString help = QString::fromUtf8(printed(u"help/%1.txt"_s.arg(command)));
+        static const QRegularExpression Withdrawn(u"\n  --realistic .*"_s); // the changelog has its upgrade step
+        const QString help = QString::fromUtf8(printed(u"help/%1.txt"_s.arg(command))).remove(Withdrawn);
         QStringList arguments{command};
         // A flag that lost its value, or got one, would change what the following words mean.
         const QString flag = u"^  (--?[a-z-]+(?: \\S+)?)  "_s;
@@ -225,7 +226,7 @@ TEST_F(Printed, OtherBuiltInClusters)
 
 TEST_F(Printed, CommandsOnAHealthyCluster)
 {
-    DemoProgram demo({u"--canary"_s, u"--gossip"_s, u"encrypted"_s});
+    DemoProgram demo({u"--release=10.11.15"_s, u"--canary"_s, u"--gossip"_s, u"encrypted"_s});
     const QString file = demo.file();
     EXPECT_EQ(lostOf(u"demo.json"_s, Shape(demo.out)), QStringList());
 

@@ -178,9 +178,10 @@ TEST_P(Stored, AgreementsStillCoverTheirCommands)
     const std::vector<Agreement> awaited = awaitedHostAgreements(file, agreements);
     ASSERT_EQ(awaited.size(), 2U);
     QStringList commands = awaited.front().name.split(u'\n').filter(released).filter(withoutNewFiles);
-    // No release before 0.5.0 had these, so they are asked for along with the changed ones.
+    // Not every release had these, so they are asked for along with the changed ones.
     commands.removeIf([](const QString &each) {
-        return each.contains(u"_TRANSPORT=kernel") || each.contains(u"-C java") || each.contains(u"notifications.log");
+        return each.contains(u"_TRANSPORT=kernel") || each.contains(u"-C java") ||
+               each.contains(u"notifications.log") || each.contains(u"/proc/stat");
     });
     EXPECT_EQ(commands.filter(u"renamed"_s), commands);
 }

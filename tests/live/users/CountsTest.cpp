@@ -178,7 +178,7 @@ TEST(CountedOnce, TheWorstRateIsThatOfTheActivityThatFailed)
 struct LoadedDemo : VirtualDemo
 {
     explicit LoadedDemo(const QString &option)
-        : VirtualDemo({}), watch(*this, {u"watch"_s, u"--no-keep"_s, option, output()})
+        : VirtualDemo({}, {.load = 30}), watch(*this, {u"watch"_s, u"--no-keep"_s, option, output()})
     {
         run(40s);
     }

@@ -41,7 +41,7 @@ QString clockTime(qint64 at)
 } // namespace
 
 UsedSite::UsedSite(Kind kind, unsigned seed, const std::function<void(QJsonObject &)> &edit, bool hasNoise)
-    : VirtualDemo({}, {.nodes = kind == Small ? 1 : 3, .load = 0, .seed = seed})
+    : VirtualDemo({}, {.nodes = kind == Small ? 1 : 3, .version = u"10.11.15"_s, .load = 0, .seed = seed})
 {
     qputenv("HOME", m_folder.path().toUtf8());
     qputenv("USERS_HOOK", "http://127.0.0.1:9/alerts");

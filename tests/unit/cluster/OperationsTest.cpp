@@ -28,7 +28,7 @@ TEST(Operations, NothingFallsBackToSystemdOrNginx)
 TEST(Operations, EveryServiceHasWhatAdviceAndCollectionRead)
 {
     for (const Operations &service : Operations::services())
-        EXPECT_EQ(service.reading.keys().join(u' ').remove(u"age.wso2 "_s).remove(u"projects "_s),
+        EXPECT_EQ(service.reading.keys().join(u' ').remove(u"age.wso2 "_s).remove(u"projects "_s).remove(u"address "_s),
                   u"details log longLog pid process recent root status tail")
             << qPrintable(service.name);
 }

@@ -197,7 +197,7 @@ TEST(CommandLine, RefusesWrongUsage)
     EXPECT_THAT(refusal({u"check"_s, u"a"_s, u"--gossip"_s, u"plain"_s}), HasSubstr("--gossip needs --demo"));
     EXPECT_THAT(refusal({u"demo"_s, u"--product=gitlab"_s, u"--gossip=plain"_s}), HasSubstr("--product mattermost"));
     EXPECT_THAT(refusal({u"--demo"_s, u"--gossip=plain"_s}), HasSubstr("unknown option --gossip"));
-    EXPECT_THAT(refusal({u"demo"_s, u"--release=6.0.0"_s}), HasSubstr("such as 10.11.15, 11.7.9, 5.35.4"));
+    EXPECT_THAT(refusal({u"demo"_s, u"--release=6.0.0"_s}), HasSubstr("such as 11.7.8, 10.11.15, 5.35.4"));
     EXPECT_THAT(refusal({u"check"_s, u"a"_s, u"--release=11.7.9"_s}), HasSubstr("--release needs --demo"));
     EXPECT_THAT(refusal({u"demo"_s, u"--product=gitlab"_s, u"--release=11.7.9"_s}), HasSubstr("--product mattermost"));
     for (const QString &linger : {u""_s, u"ten"_s, u"2d"_s})

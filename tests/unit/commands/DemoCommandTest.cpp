@@ -89,7 +89,7 @@ TEST(DemoCommand, AdministersNodes)
 {
     Output nowhere(-1);
     DemoCommand command({}, {}, {nowhere, nowhere});
-    EXPECT_EQ(command.obey(u"stop node2"_s), u"no faults\nnode2: stopped, 10.11.15 is installed"_s);
+    EXPECT_EQ(command.obey(u"stop node2"_s), u"no faults\nnode2: stopped, 11.7.8 is installed"_s);
     EXPECT_EQ(command.obey(u"upgrade node2 11.7.9"_s), u"no faults\nnode2: stopped, 11.7.9 is installed"_s);
     EXPECT_EQ(command.obey(u"start node2"_s), u"no faults\nnode2: starting, 11.7.9 is installed"_s);
     EXPECT_THAT(command.obey(u"nodes"_s).toStdString(), testing::HasSubstr("node3: "));
@@ -132,8 +132,7 @@ TEST(DemoCommand, SettingsMayHoldSpaces)
     ASSERT_TRUE(cluster.start().ok());
     DemoConsole console(cluster);
     EXPECT_TRUE(console.obey(u"set node1 TeamSettings.SiteName Our  own chat"_s).isOk);
-    EXPECT_THAT(console.obey(u"status"_s).text.toStdString(),
-                testing::HasSubstr("node1: running 10.11.15, its changed"));
+    EXPECT_THAT(console.obey(u"status"_s).text.toStdString(), testing::HasSubstr("node1: running 11.7.8, its changed"));
     EXPECT_EQ(console.obey(u"reload node1"_s).text, u"no faults"_s);
     EXPECT_TRUE(console.obey(u"set TeamSettings.SiteName Mattermost"_s).isOk); // as it was, on all
     EXPECT_EQ(console.obey(u"reload node1"_s).text, u"no faults"_s);

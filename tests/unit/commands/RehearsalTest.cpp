@@ -81,11 +81,11 @@ TEST_F(RehearsalTest, ObeysItsClientsAndShowsItsState)
     EXPECT_EQ(file.readAll(), cluster.clusterFile());
     ASSERT_EQ(client->nodes().size(), 3U);
     EXPECT_EQ(client->nodes()[0],
-              (RehearsalClient::Node{u"node1"_s, u"running"_s, false, u"10.11.15"_s, u"10.11.15"_s, false}));
+              (RehearsalClient::Node{u"node1"_s, u"running"_s, false, u"11.7.8"_s, u"11.7.8"_s, false}));
 
-    EXPECT_EQ(say(*client, u"drain node2"_s), "no faults\nnode2: running 10.11.15, drained");
+    EXPECT_EQ(say(*client, u"drain node2"_s), "no faults\nnode2: running 11.7.8, drained");
     EXPECT_TRUE(client->nodes()[1].isDrained); // known before the answer
-    EXPECT_EQ(say(*client, u"stop node2"_s), "no faults\nnode2: stopped, drained, 10.11.15 is installed");
+    EXPECT_EQ(say(*client, u"stop node2"_s), "no faults\nnode2: stopped, drained, 11.7.8 is installed");
     say(*client, u"upgrade node2 11.7.9"_s);
     say(*client, u"start node2"_s);
     EXPECT_EQ(client->nodes()[1], (RehearsalClient::Node{u"node2"_s, u"starting"_s, true, u"11.7.9"_s, u""_s, false}));

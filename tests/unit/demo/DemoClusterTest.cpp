@@ -126,7 +126,7 @@ TEST_F(DemoClusterTest, MetricsAreTheRecordedOnesAndMove)
     clock.advance(10s);
     EXPECT_GT(sample(1, "mattermost_http_requests_total"), requests + 50);
     EXPECT_NE(sample(1, "go_goroutines"), before);
-    EXPECT_NEAR(sample(1, "go_goroutines"), 172, 172 * 0.06);
+    EXPECT_NEAR(sample(1, "go_goroutines"), 13 * 172, 13 * 172 * 0.06);
 }
 
 TEST_F(DemoClusterTest, TheProfileAddsUpToTheGaugesCount)

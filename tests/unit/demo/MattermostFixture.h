@@ -76,18 +76,23 @@ struct MattermostFixture : testing::Test
         return ask(number, isDeep ? "/api/v4/system/ping?get_server_status=true" : "/api/v4/system/ping");
     }
     /// Hostnames that a node lists, sorted.
+    static QString machineOf(const QJsonValue &row)
+    {
+        const QString name = row["hostname"_L1].toString(); // or else its address, from 127.0.0.2 on
+        return name.startsWith(u"127.") ? u"mm-node-%1"_s.arg(name.section(u'.', -1).toInt() - 1) : name;
+    }
     QStringList sees(int number) const
     {
         QStringList names;
         for (const QJsonValue &row : json(ask(number, "/api/v4/cluster/status", bearer()).body).toArray())
-            names.append(row["hostname"_L1].toString());
+            names.append(machineOf(row));
         names.sort();
         return names;
     }
     QJsonObject row(int asked, const QString &hostname) const
     {
         for (const QJsonValue &row : json(ask(asked, "/api/v4/cluster/status", bearer()).body).toArray()) {
-            if (row["hostname"_L1] == hostname)
+            if (machineOf(row) == hostname)
                 return row.toObject();
         }
         return {};

@@ -34,7 +34,7 @@ TEST_F(NodeTrafficTest, PostsFailOnAllNodesOnlyWhileTheTableIsLocked)
     EXPECT_TRUE(ask(3, "/api/v4/logs/download", bearer()).body.contains("canceling statement"));
     ASSERT_TRUE(cluster->mend().ok());
     clock.advance(300s);
-    EXPECT_NEAR(posts(1, "500"), 300 * 246 * 0.25, 1);
+    EXPECT_NEAR(posts(1, "500"), 300 * 86 * 0.024, 1);
     EXPECT_GT(posts(2, "201"), saved);
 }
 

@@ -28,9 +28,9 @@ struct ReleaseAnswersTest : MattermostFixture
 TEST_F(ReleaseAnswersTest, TheUsualOneIsACurrentExtendedRelease)
 {
     EXPECT_EQ(DemoCluster::releases(), (QStringList{u"11.7.8"_s, u"10.11.15"_s, u"5.35.4"_s}));
-    EXPECT_EQ(DemoCluster::Options{}.version, u"10.11.15"_s);
+    EXPECT_EQ(DemoCluster::Options{}.version, u"11.7.8"_s);
     DemoCluster unknown(DemoCluster::Options{.version = u"6.0.0"_s});
-    EXPECT_THAT(unknown.start().error().message.toStdString(), testing::HasSubstr("10.11.15, 11.7.9, 5.35.4"));
+    EXPECT_THAT(unknown.start().error().message.toStdString(), testing::HasSubstr("11.7.8, 10.11.15, 5.35.4"));
 }
 
 TEST_F(ReleaseAnswersTest, EachAnswerNamesVersionBuildAndLicence)
@@ -113,7 +113,7 @@ TEST_F(ReleaseAnswersTest, TheConfigurationHasTheSettingsOfItsTime)
     EXPECT_EQ(cluster["UseIPAddress"_L1], true);
     EXPECT_EQ(cluster["EnableGossipCompression"_L1], true);
     EXPECT_EQ(cluster["EnableGossipEncryption"_L1], false);
-    EXPECT_EQ(cluster["OverrideHostname"_L1], u"mm-node-2"_s);
+    EXPECT_EQ(cluster["OverrideHostname"_L1], u""_s);
     EXPECT_TRUE(cluster["StreamingPort"_L1].isUndefined());
     EXPECT_TRUE(object(1, "/api/v4/config").contains("BleveSettings"_L1));
     makeAt(u"11.7.9"_s);

@@ -61,6 +61,15 @@ TEST_F(PendingMigration, AStartComesWithAWarningIfNothingIsKnown)
                     .text.contains(u"no migration is pending"));
 }
 
+TEST_F(PendingMigration, HoldsBackTheStartOfAStoppedNode)
+{
+    const ProcedurePlan steps = ProcedureBook::builtIn(u"portus"_s)
+                                    .value()
+                                    .plan(bench.file, {.procedure = u"start"_s, .node = u"app1"_s})
+                                    .value();
+    EXPECT_TRUE(steps.gate(u"app1.start-stopped.before.safe-to-start"_s));
+}
+
 TEST_F(PendingMigration, RefusesARestartAndStopsOneThatIsUnderWay)
 {
     bench.pingAll();

@@ -119,7 +119,8 @@ TEST(StepEffect, EveryStepAndItsWayBackWaitForSomethingNew)
                         continue;
                     checked.insert(procedure + u' ' + plan.value().strategy);
                     ShownState shown;
-                    shown.set({u"b"_s}, u"out"_s, procedure == u"add-node");
+                    shown.set({u"b"_s}, u"out"_s, procedure == u"add-node" || procedure == u"undrain");
+                    shown.set({u"b"_s}, u"stopped"_s, procedure == u"start");
                     expectEffects(plan.value(), shown);
                     RolloutState done;
                     done.plan = std::make_shared<const ProcedurePlan>(plan.value());

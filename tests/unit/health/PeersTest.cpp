@@ -415,10 +415,12 @@ TEST(Goroutines, WithoutAThresholdTheTimeRunsToTheEndOfTheMemoryOrElseToTwiceAsM
         bench.ping(1);
         bench.goroutines(1, 400 + 20 * i);
     }
+    EXPECT_EQ(bench.findings(), lines("warning goroutines.rising app1"));
     EXPECT_EQ(bench.evidence(Code::GoroutinesRising).value("doublingSeconds"_L1).toDouble(), 885);
     const qint64 now = bench.utc().toMSecsSinceEpoch();
     bench.answer(1, u"machine"_s,
                  {MachineFact{.at = now, .memorySeconds = 3600, .disk = u"/opt"_s, .diskSeconds = 7200}});
+    EXPECT_EQ(bench.findings().size(), 2);
     EXPECT_EQ(bench.evidence(Code::GoroutinesRising).value("memorySeconds"_L1).toDouble(), 3600);
     EXPECT_FALSE(bench.evidence(Code::GoroutinesRising).contains("doublingSeconds"_L1));
     EXPECT_EQ(bytes(bench.evidence(Code::NodeDiskFilling)), R"({"fullSeconds":7200,"path":"/opt"})");

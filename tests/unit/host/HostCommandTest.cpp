@@ -75,7 +75,7 @@ public:
     static inline const QStringList Tools =
         u"cat chronyc cut df docker findmnt getcap gitlab-ctl grep id journalctl ls nproc ss sudo sysctl tail "
         u"systemctl "
-        "tar timedatectl wc find sed sort zcat date stat head ps readlink du dpkg-query uname getconf tr python3"_s
+        "tar timedatectl wc find sed sort zcat date stat head ps readlink du dpkg-query uname getconf tr python3 timeout"_s
             .split(u' ');
 
     Recorder()
@@ -137,6 +137,8 @@ bool isReading(const QStringList &call)
                (first == u"cp" && call.back() == u"-");
     if (tool == u"python3") // the tests of the installation run its script
         return first == u"-I" && call.value(2) == u"-";
+    if (tool == u"timeout")
+        return isReading(call.mid(2));
     if (tool == u"gitlab-ctl")
         return first == u"status";
     if (tool == u"chronyc")

@@ -180,9 +180,9 @@ TEST_F(ProbeSelection, TheProfileStandsInForAbsentMetrics)
     EXPECT_TRUE(wanted(0, profile));
     EXPECT_FALSE(wanted(1, profile));
     ran(0, profile, 2s);
-    ran(0, u"metrics"_s, 60s, Kind::Absent, 404);
+    ran(0, u"metrics"_s, 15s, Kind::Absent, 404);
     EXPECT_FALSE(wanted(0, profile));
-    ran(0, u"metrics"_s, 62s, Kind::Absent, 404);
+    ran(0, u"metrics"_s, 17s, Kind::Absent, 404);
     EXPECT_TRUE(wanted(0, profile));
     // Refused: the whole port is off.
     ran(0, u"metrics"_s, 62s, Kind::Failed, 0);

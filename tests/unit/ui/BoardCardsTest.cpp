@@ -165,11 +165,10 @@ TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
         return QString(child<QLabel>("verdict").text() + child<QLabel>("detail").text()).count(u"in about 8 min");
     };
     EXPECT_EQ(forecasts(), 1);
-    ClusterFixture young = nodes(3).add(Code::GoroutinesAbovePeers, {1},
-                                        {{u"goroutines"_s, 700}, {u"median"_s, 300}, {u"perMinute"_s, 100}});
-    young.file.rules->goroutineThreshold = 1500;
-    clusters.publish(key, young.state());
-    EXPECT_EQ(forecasts(), 1);
+    const QJsonObject stuck{{u"goroutines"_s, 900}, {u"waiting"_s, 600}, {u"place"_s, u"plugin"_s}};
+    clusters.publish(key, nodes(3).goroutineLeak(1).add(Code::GoroutinesWaiting, {1}, stuck).state());
+    EXPECT_THAT(child<QLabel>("detail").text().toStdString(),
+                testing::HasSubstr("leaks 30 a minute · threshold reached in 7 min to 11 min"));
 }
 
 TEST_F(BoardCardsTest, StuckGoroutinesKeepTheirChart)

@@ -497,7 +497,8 @@ TEST_F(TrendsPageTest, ALinkOpensTheStacksThatTheWatchRead)
     ASSERT_TRUE(groups.isVisible());
     EXPECT_EQ(groups.model()->index(0, 2).data().toString(), u"600"_s);
     child<QPushButton>("stackCopy").click();
-    EXPECT_EQ(QApplication::clipboard()->text(), u"chat.example/app.(*Queue).Push\nchat.example/app.CreatePost"_s);
+    EXPECT_EQ(QApplication::clipboard()->text(),
+              u"chat.example/app.(*Queue).Push\n\tqueue.go:1\nchat.example/app.CreatePost\n\tpost.go:1"_s);
     child<QPushButton>("stacksRead").click();
     EXPECT_TRUE(child<QLabel>("stacksStatus").text().contains(u"once a minute"));
     Q_EMIT page().wanted({.page = u"trends"_s, .target = {0}, .search = u"goroutines"_s});

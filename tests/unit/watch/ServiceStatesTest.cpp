@@ -89,7 +89,7 @@ TEST_F(ServiceStates, OfSystemd)
         {"wrong-unit", "no unit named mattermost.*#1.*install.service", "systemctl start|journal"},
         {"disabled-reboot", "^[^\n]*not enabled at boot.*enable --now", "#2"},
         {"oom", "^[^\n]*out of memory.*killed by SIGKILL.*#1 Raise its memory limit of 80 MiB", "#2|exit status"},
-        {"stopped-after-oom", "^app1 is down: connection refused.*#1 Start", "out of memory"},
+        {"stopped-after-oom", "^app1 is down: the server was stopped.*#1 Start", "out of memory"},
         {"user217", "^[^\n]*user or group does not exist", "systemctl start"},
         {"start-timeout", "^[^\n]*finish.*killed by SIGTERM", "still starting"},
         {"crash-loop", "^app1 cannot start: a setting is invalid.*exit status: 1", "systemctl start"},
@@ -178,7 +178,7 @@ TEST_F(ServiceStates, OfCompose)
     useContainer(u"oom"_s);
     EXPECT_THAT(story(), ContainsRegex("^[^\n]*out of memory.*#2.*up -d"));
     useContainer(u"stopped"_s);
-    EXPECT_THAT(story(), ContainsRegex("^app1 is down: connection refused.*#1 Start"));
+    EXPECT_THAT(story(), ContainsRegex("^app1 is down: the server was stopped.*#1 Start"));
     EXPECT_TRUE(showsNoContainer({}, uR"("docker inspect" requires at least 1 argument.)"_s));
     EXPECT_FALSE(showsNoContainer({}, u"Cannot connect to the Docker daemon"_s));
     outputs["unit"] = u"LoadState=not-found\nActiveState=\n"_s;
