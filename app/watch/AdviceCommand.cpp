@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/AdviceCommand.h"
 
+#include "host/UserTerminal.h"
+
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
@@ -53,6 +55,11 @@ void AdviceCommand::run(HostAccess &access, const std::shared_ptr<const Redactio
         });
     QObject::connect(collection, &HostCollection::finished, collection, &QObject::deleteLater);
     collection->start();
+}
+
+bool openNodeTerminal(const ClusterFile &file, TargetId node)
+{
+    return openLoginInTerminal(file.settings(node).ssh, file.jumpHost);
 }
 
 } // namespace rollcall

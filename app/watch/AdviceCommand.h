@@ -22,4 +22,7 @@ struct AdviceCommand
              const std::function<void(const QString &)> &done) const;
 };
 
+/// Opens the user's terminal with a shell on the node's machine, for whatever the list lacks. False if none started.
+bool openNodeTerminal(const ClusterFile &file, TargetId node);
+
 } // namespace rollcall

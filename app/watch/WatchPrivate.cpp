@@ -138,9 +138,10 @@ void Watch::Private::tunnelChanged()
 
 void Watch::Private::metricsWayChanged()
 {
-    if (m_phase == Phase::Asking && !m_options.isOneRound)
-        makeProbes(true);
-    beginIfReady();
+    if (m_phase != Phase::Asking)
+        return beginIfReady();
+    makeProbes(true);
+    m_followUps->askFirstRound(true);
 }
 
 void Watch::Private::beginIfReady()

@@ -3,7 +3,7 @@
 #include "ui/node/NodeActions.h"
 
 #include "cluster/Roles.h"
-#include "host/UserTerminal.h"
+#include "watch/AdviceCommand.h"
 
 namespace rollcall {
 
@@ -20,10 +20,11 @@ NodeActions::NodeActions(Page &page, bool hasGuide)
       m_start(addProcedure(tr("Start…"), u"start"_s)),
       m_restart(addProcedure(tr("Restart…"), u"restart"_s))
 {
-    connect(m_logs, &QAction::triggered, this,
-            [this] { Q_EMIT m_page.wanted({.page = u"logs"_s, .cluster = m_cluster, .search = m_name}); });
+    connect(m_logs, &QAction::triggered, this, [this] {
+        Q_EMIT m_page.wanted({.page = u"logs"_s, .cluster = m_cluster, .search = m_file->targetName(m_target)});
+    });
     connect(m_terminal, &QAction::triggered, this, [this] {
-        if (!openLoginInTerminal(m_login, m_jumpHost))
+        if (!openNodeTerminal(*m_file, m_target))
             Q_EMIT m_page.announced(tr("No terminal was found. Set the variable TERMINAL."));
     });
 }
@@ -51,9 +52,7 @@ void NodeActions::setTarget(const OpenClusters &clusters, ClusterKey cluster, Ta
     const TargetSettings &settings = node.settings;
     m_cluster = cluster;
     m_target = target;
-    m_name = settings.name;
-    m_login = settings.ssh;
-    m_jumpHost = state->file->jumpHost;
+    m_file = state->file;
     const bool isPresent = settings.isNode() && !clusters.isRecorded();
     const bool isGuided = isPresent && m_hasGuide && !state->file->kubernetes &&
                           settings.product == state->file->product && !nodeRole(settings).isWatchedOnly;
@@ -66,7 +65,7 @@ void NodeActions::setTarget(const OpenClusters &clusters, ClusterKey cluster, Ta
     // One that is silent may hang, and then it still runs.
     const bool isStopped = isDown && node.facts.reachability.failure != NetFailure::Timeout;
     m_logs->setVisible(isPresent);
-    m_terminal->setVisible(isPresent && !m_login.isEmpty());
+    m_terminal->setVisible(isPresent && !settings.ssh.isEmpty());
     m_drain->setVisible(isGuided && isOneOfSeveral && !isOut);
     m_undrain->setVisible(isGuided && isOneOfSeveral && isOut && !isDown);
     m_start->setVisible(isGuided && isStopped);

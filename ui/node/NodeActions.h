@@ -31,7 +31,7 @@ private:
     bool m_hasGuide;
     ClusterKey m_cluster;
     TargetId m_target;
-    QString m_name, m_login, m_jumpHost;
+    std::shared_ptr<const ClusterFile> m_file;
     QList<QAction *> m_all;
     QAction *m_logs, *m_terminal, *m_drain, *m_undrain, *m_start, *m_restart;
 };
