@@ -507,6 +507,7 @@ const QStringList &ownPlaceholders()
         nodePlaceholders() +
         QStringLiteral("nodes others serving from to keys key cluster peer configIn publicUrl isHashed product places "
                        "hasProxy hasStatistics hasChecksum isFirst role servesUsers hasPeer isAlone stopsProxy "
+                       "followsStop "
                        "hasOwnWork kubectl asRoot databaseIn procedure variables strategy isEdited isRepair mendsNode "
                        "setsValues editsByHand valuesToSet source namedSettings ownSettings configFile sourceFile "
                        "rehashesPasswords isDatabaseApart")

@@ -44,9 +44,9 @@ TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
 
 TEST(GuideCommand, SaysNotNowDuringACriticalProblemButDoesNotRefuse)
 {
-    VirtualCommand program(u"guide --demo --fault s3-down upgrade --to 11.7.13"_s.split(u' '));
+    VirtualCommand program(u"guide --demo --fault database-posts-locked upgrade --to 11.7.13"_s.split(u' '));
     EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
-    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*S3"));
+    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*[Ll]ock"));
 }
 
 TEST(GuideCommand, RefusesToDrainTheLastNodeThatServes)

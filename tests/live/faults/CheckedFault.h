@@ -51,9 +51,9 @@ inline void expectCheckSays(const QString &fault, const CheckResult &expected)
     EXPECT_FALSE(check.out.contains(token));
     const bool isOfNode = fault.endsWith(u":node2"_s) || codes(report).contains(u"errors.high"_s);
     EXPECT_EQ(nodeNamed(report, u"node2"_s)["state"_L1].toString().toStdString(),
-              fault == u"database-full" ? "warning"
-              : isOfNode                ? report["state"_L1].toString().toStdString()
-                                        : "ok");
+              fault == u"database-full" || fault == u"database-posts-locked" ? "warning"
+              : isOfNode ? report["state"_L1].toString().toStdString()
+                         : "ok");
     if (fault.startsWith(u"config-mismatch:"_s)) {
         EXPECT_EQ(findingOf(report, u"config.mismatch"_s)["evidence"_L1]["keys"_L1].toArray(),
                   (QJsonArray{u"EmailSettings.SMTPPassword"_s, u"EmailSettings.SMTPServer"_s,

@@ -255,12 +255,12 @@ TEST_F(DemoClusterTest, OverTheThresholdTheNodeCallsItselfIll)
     make(3, {u"goroutines-over-threshold:node1"_s});
     expectRecorded(ping(1), u"ping-goroutines-over-threshold"_s);
     expectRecorded(ping(1, true), u"ping-server-status-goroutines-over-threshold"_s);
-    EXPECT_GT(sample(1, "go_goroutines"), 500);
+    EXPECT_GT(sample(1, "go_goroutines"), 6500);
     for (const int number : {1, 2})
         EXPECT_EQ(
             json(ask(number, "/api/v4/config", bearer()).body)["ServiceSettings"_L1]["GoroutineHealthThreshold"_L1]
                 .toInt(),
-            500);
+            6500);
     EXPECT_EQ(row(1, u"mm-node-1"_s)["config_hash"_L1], row(1, u"mm-node-2"_s)["config_hash"_L1]);
 }
 

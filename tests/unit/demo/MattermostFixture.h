@@ -76,10 +76,10 @@ struct MattermostFixture : testing::Test
         return ask(number, isDeep ? "/api/v4/system/ping?get_server_status=true" : "/api/v4/system/ping");
     }
     /// Hostnames that a node lists, sorted.
-    static QString machineOf(const QJsonValue &row)
+    QString machineOf(const QJsonValue &row) const
     {
         const QString name = row["hostname"_L1].toString(); // or else its address, from 127.0.0.2 on
-        return name.startsWith(u"127.") ? u"mm-node-%1"_s.arg(name.section(u'.', -1).toInt() - 1) : name;
+        return version != u"5.35.4" ? u"mm-node-%1"_s.arg(name.section(u'.', -1).toInt() - 1) : name;
     }
     QStringList sees(int number) const
     {

@@ -410,6 +410,7 @@ TEST_F(UpgradeTest, AProxyThatWasNotReloadedGoesOn)
 
 TEST_F(UpgradeTest, ACutOffNodeStaysListedByItsAddressAndListsNobody)
 {
+    version = u"5.35.4"_s; // which lists the others by their names
     make(3, {u"gossip-alone:node2"_s});
     const QStringList names = sees(1);
     ASSERT_EQ(names.size(), 3);
