@@ -205,7 +205,8 @@ void TailFetch::run(HostAccess &access, const HostMachine &machine, const QStrin
         access.collect(machine, names),
         [this, &access, machine](const HostCommand &command, const HostOutcome &outcome, const QByteArray &output) {
             if (!machine.isProxy && command.name.startsWith(InspectionPrefix)) {
-                figures[machine.node] += output.left(16'384);
+                if (outcome.exitStatus) // what was cut off would lack a disk
+                    figures[machine.node] += output.left(16'384);
                 return;
             }
             if (outcome.exitStatus)

@@ -44,9 +44,10 @@ TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
 
 TEST(GuideCommand, SaysNotNowDuringACriticalProblemButDoesNotRefuse)
 {
-    VirtualCommand program(u"guide --demo --fault database-posts-locked upgrade --to 11.7.13"_s.split(u' '));
+    VirtualDemo demo(u"ldap-down"_s, {.load = 30});
+    VirtualCommand program(demo, demo.http, {u"guide"_s, demo.file(), u"upgrade"_s, u"--to=11.7.13"_s, u"--trust"_s});
     EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
-    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*[Ll]ock"));
+    EXPECT_THAT(program.out.toStdString(), testing::ContainsRegex("\nNot now[^\n]*\n[^\n]*LDAP"));
 }
 
 TEST(GuideCommand, RefusesToDrainTheLastNodeThatServes)

@@ -109,7 +109,8 @@ protected:
     void upgrade(bool hasCanary, bool isBad)
     {
         using namespace Qt::StringLiterals;
-        watched.emplace(DemoCluster::Options{.nodes = 2, .canary = hasCanary}, false);
+        const QString from = u"10.11.15"_s;
+        watched.emplace(DemoCluster::Options{.nodes = 2, .version = from, .canary = hasCanary}, false);
         ClusterFile file = watched->watch().file();
         for (Node &node : file.nodes)
             node.metrics = MetricsSettings{.enabled = false};
@@ -119,11 +120,10 @@ protected:
         options.session.journal = m_folder.filePath(u"journal"_s);
         options.session.workFolder = m_folder.path();
         options.session.soak = std::chrono::seconds(10);
-        options.session.plan =
-            ProcedureBook::builtIn(u"mattermost"_s)
-                .value()
-                .plan(file, {.procedure = u"upgrade"_s, .from = DemoCluster::Options().version, .to = u"11.7.9"_s})
-                .value();
+        options.session.plan = ProcedureBook::builtIn(u"mattermost"_s)
+                                   .value()
+                                   .plan(file, {.procedure = u"upgrade"_s, .from = from, .to = u"11.7.9"_s})
+                                   .value();
         options.perform = [this](const ProcedurePlan &plan, const ProcedureStep &step, const GoAhead::Done &) {
             for (const QString &line : rehearsalOf(plan, step))
                 EXPECT_TRUE(DemoConsole(watched->demo).obey(line).isOk) << line.toStdString();

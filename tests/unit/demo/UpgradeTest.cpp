@@ -408,13 +408,10 @@ TEST_F(UpgradeTest, AProxyThatWasNotReloadedGoesOn)
     EXPECT_EQ(reached(), std::set<int>{2});
 }
 
-TEST_F(UpgradeTest, ACutOffNodeStaysListedByItsAddressAndListsNobody)
+TEST_F(UpgradeTest, ACutOffNodeStaysListedAndListsNobody)
 {
-    version = u"5.35.4"_s; // which lists the others by their names
     make(3, {u"gossip-alone:node2"_s});
-    const QStringList names = sees(1);
-    ASSERT_EQ(names.size(), 3);
-    EXPECT_TRUE(names[0].startsWith(u"127."_s)) << names[0].toStdString();
+    EXPECT_EQ(sees(1), All);
     EXPECT_EQ(sees(2), QStringList());
 }
 
