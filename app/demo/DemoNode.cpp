@@ -53,8 +53,9 @@ DemoNode::DemoNode(SharedState &world, int index)
           if (has(Trouble::Hang))
               return;
           const auto reply = [this, exchange] {
-              exchange->answer(m_world.isFree ? notFound(exchange->question())
-                                              : m_figures.metrics(exchange->question()));
+              const HttpQuestion &question = exchange->question();
+              const bool isServed = !m_world.isFree || (m_config.isProfiled() && question.path() != "/metrics");
+              exchange->answer(isServed ? m_figures.metrics(question) : notFound(question));
           };
           if (exchange->question().path() == "/debug/pprof/profile")
               m_later.after(m_diagnostics.workTime(exchange->question()), reply);

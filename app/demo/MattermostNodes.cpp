@@ -446,22 +446,22 @@ DemoProduct mattermostProduct()
 
 DemoProduct mattermostFreeProduct()
 {
-    return {
-        .name = "mattermost-free",
-        .usualNodes = 1,
-        .faults =
-            [] {
-                // These need a peer, a licence, or a login to the database.
-                static const QRegularExpression unfit(
-                    u"^(gossip|config|delivery|redis|ldap|sso|licence|inner|drain|new)-|mismatch|replica|leak|flood|"
-                    "not-shared|skips-node|of-viewer|plugin-missing|search-down|database-locked"_s);
-                std::vector<FaultRow> rows = mattermostProduct().faults();
-                std::erase_if(rows, [](const FaultRow &row) { return QString::fromLatin1(row.name).contains(unfit); });
-                return rows;
-            },
-        .make = [](Stage &stage, int) -> std::unique_ptr<ProductCluster> {
-            return std::make_unique<MattermostScenery>(stage, 1, true);
-        }};
+    return {.name = "mattermost-free",
+            .usualNodes = 1,
+            .faults =
+                [] {
+                    // These need a peer, a licence, or a login to the database.
+                    static const QRegularExpression unfit(
+                        u"^(gossip|config|delivery|redis|ldap|sso|licence|inner|drain|new)-|mismatch|replica|flood|"
+                        "not-shared|skips-node|of-viewer|plugin-missing|search-down|database-locked"_s);
+                    std::vector<FaultRow> rows = mattermostProduct().faults();
+                    std::erase_if(rows,
+                                  [](const FaultRow &row) { return QString::fromLatin1(row.name).contains(unfit); });
+                    return rows;
+                },
+            .make = [](Stage &stage, int) -> std::unique_ptr<ProductCluster> {
+                return std::make_unique<MattermostScenery>(stage, 1, true);
+            }};
 }
 
 DemoProduct mattermostComposeProduct()

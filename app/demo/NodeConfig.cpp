@@ -73,6 +73,8 @@ Settings NodeConfig::settingsInForce() const
         settings[u"EmailSettings.SMTPServer"_s] = u"mail.example.com"_s;
         settings[u"EmailSettings.SMTPPassword"_s] = u"another one"_s;
     }
+    if (m_world.isFree && m_node.has(Trouble::GoroutineLeak)) // nothing else would show it
+        settings[u"MetricsSettings.Enable"_s] = true;
     if (m_world.usesS3)
         settings.insert({{u"FileSettings.DriverName"_s, u"amazons3"_s},
                          {u"FileSettings.AmazonS3Endpoint"_s, u"s3.example.com"_s},
@@ -160,6 +162,11 @@ QByteArray NodeConfig::configHash() const
 QByteArray NodeConfig::atVersion(QByteArray body) const
 {
     return body.replace(RecordedVersion, m_node.version());
+}
+
+bool NodeConfig::isProfiled() const
+{
+    return settingsInForce()[u"MetricsSettings.Enable"_s].toBool();
 }
 
 bool NodeConfig::isOverThreshold() const

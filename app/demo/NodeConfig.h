@@ -27,6 +27,8 @@ public:
     QByteArray clientConfigHash() const;
     QByteArray configHash() const;
     bool isOverThreshold() const;
+    /// Whether somebody has turned on the metrics port of the free server, which then has only profiles.
+    bool isProfiled() const;
     /// At its start.
     void readFile();
     bool isFilePending() const { return m_inForce != configFile(); }

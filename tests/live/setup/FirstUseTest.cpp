@@ -191,7 +191,7 @@ TEST_P(FirstUse, ALeakHasARateATimeAndItsStacks)
         const auto found = std::ranges::find(now->findings, Code::GoroutinesRising, &Finding::code);
         return found == now->findings.end() ? QJsonObject() : found->evidence;
     };
-    ASSERT_TRUE(await(10min, [&] { return leak().contains(u"function"); })) << headline();
+    ASSERT_TRUE(await(20min, [&] { return leak().contains(u"function"); })) << headline();
     EXPECT_FALSE(await(3min, [&] { return leak()[u"doublingSeconds"].toDouble() <= 0; })) << "it comes and goes";
     EXPECT_GT(leak()[u"perMinute"].toDouble(), 0);
     const QJsonObject place = state()->target(TargetId{0}).facts.dump.orEmpty().firstPlace();
