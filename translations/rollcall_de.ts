@@ -21303,6 +21303,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>{nodes} was stopped</source>
         <translation>{nodes} wurde gestoppt</translation>
     </message>
+    <message>
+        <source>The other metrics need an Entry or Enterprise licence.</source>
+        <translation>Die übrigen Metriken brauchen eine Entry- oder Enterprise-Lizenz.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -21303,6 +21303,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>{nodes} was stopped</source>
         <translation>{nodes} se detuvo</translation>
     </message>
+    <message>
+        <source>The other metrics need an Entry or Enterprise licence.</source>
+        <translation>Las demás métricas necesitan una licencia Entry o Enterprise.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -21303,6 +21303,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>{nodes} was stopped</source>
         <translation>{nodes} a été arrêté</translation>
     </message>
+    <message>
+        <source>The other metrics need an Entry or Enterprise licence.</source>
+        <translation>Les autres métriques nécessitent une licence Entry ou Enterprise.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -21064,6 +21064,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>{nodes} was stopped</source>
         <translation>{nodes}が停止されました</translation>
     </message>
+    <message>
+        <source>The other metrics need an Entry or Enterprise licence.</source>
+        <translation>その他のメトリクスには Entry または Enterprise ライセンスが必要です。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -194,8 +194,13 @@ public:
         {QT_TR_NOOP("Switch the metrics on in the server's own configuration and let this computer reach them, or set "
                     "\"metrics\": false in the cluster file.")},
     };
+    static constexpr StepText unlicensed[] = {
+        {QT_TR_NOOP("The other metrics need an Entry or Enterprise licence.")},
+    };
     static Steps unmeasuredAdvice(const AdviceContext &s)
     {
+        if (s.has(u"counted"))
+            return unlicensed;
         return s.byProduct({{"mattermost", unmeasured}}, unmeasuredElsewhere);
     }
 
