@@ -182,6 +182,16 @@ class Scenes:
         guide.see('Type run to')
         self.assertEqual(self.user.failures(), [])
 
+    def test_one_node_is_drained_started_and_put_back(self):
+        self.open(start_nginx, 2)
+        Guide(self.site, 'drain', 'node2').walk()
+        self.site.hosts['node2'].run('systemctl stop mattermost')
+        wait_for(lambda: self.check()['state'] == 'critical', 'the stop')
+        Guide(self.site, 'start', 'node2').walk()
+        Guide(self.site, 'undrain', 'node2').walk()
+        self.assertNotIn(' down;', self.site.hosts['proxy'].run('cat /etc/nginx/sites-available/mattermost'))
+        self.assertEqual(self.user.failures(), [])
+
     def say_a_wrong_yes(self):
         self.open(lambda site: start_nginx(site, 'ip_hash;\n', 'add_header X-Upstream $upstream_addr always;'), 2)
         self.user.failures()  # a silent site, where the counters cannot tell

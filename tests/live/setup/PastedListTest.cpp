@@ -98,7 +98,7 @@ TEST_F(PastedLists, OnlyMembersAreTickedAndGetTheToken)
     press("next");
     type("token", contentOf(ClusterFile::parse(cluster->clusterFile(), {}).value().token->name));
     press("testCredential");
-    EXPECT_EQ(chosen(), "app1 app2 mm-node-3");
+    EXPECT_EQ(chosen(), "app1 app2 127.0.0.4"); // its peers list it by its address
     press("testCredential");
     EXPECT_FALSE(staging.hasSeenToken || wiki.hasSeenToken);
 
