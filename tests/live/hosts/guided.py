@@ -185,7 +185,7 @@ class Scenes:
     def test_one_node_is_drained_started_and_put_back(self):
         self.open(start_nginx, 2)
         Guide(self.site, 'drain', 'node2').walk()
-        self.site.hosts['node2'].run('systemctl stop mattermost')
+        self.site.tell('stop node2')
         wait_for(lambda: self.check()['state'] == 'critical', 'the stop')
         Guide(self.site, 'start', 'node2').walk()
         Guide(self.site, 'undrain', 'node2').walk()
