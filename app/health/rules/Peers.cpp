@@ -276,9 +276,19 @@ static void ruleErrors(const RuleInput &input, Findings &findings)
         });
         if (ratios.size() < 2)
             continue;
-        const MedianOfOthers median = medianOfOthers(ratios);
+        // Failed pings are taken off a node's errors although it may not count them, so it is no measure for others.
+        const auto failsPings = [&input](const Figure &figure) {
+            const HealthFact *health = current(input.target(figure.node).facts->health);
+            return health && health->healthy == false;
+        };
+        std::vector<Figure> measures = ratios;
+        std::erase_if(measures, failsPings);
+        const MedianOfOthers median = medianOfOthers(measures);
         for (const Figure &figure : ratios) {
-            const double others = median.without(figure.value).value_or(0);
+            const auto usual = median.without(failsPings(figure) ? std::nullopt : std::optional(figure.value));
+            if (!usual)
+                continue;
+            const double others = *usual;
             const bool isAbove =
                 others > 0 ? figure.value > input.rules().errorFactor * others : figure.value >= leastRatio;
             if (!isAbove || counts.at(figure.node).errors < FewestFailures)

@@ -187,7 +187,7 @@ TEST_F(OneWay, TheMachinesFiguresComeWithTheLoginForTheLogs)
     ASSERT_TRUE(runUntil([&] { return figures().at > 0; }));
     EXPECT_GT(figures().cores, 0);
     EXPECT_GT(figures().memoryUsed, 0);
-    EXPECT_GT(figures().diskUsed, 0);
+    EXPECT_GT(figures().diskFree, 0);
     for (const QString &name : QDir(m_sshd.path({})).entryList({u"sent.*"_s}))
         EXPECT_TRUE(!m_sshd.read(name).contains("/proc/stat") || m_sshd.read(name).contains("journalctl"));
 }
