@@ -21307,6 +21307,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>The other metrics need an Entry or Enterprise licence.</source>
         <translation>Die übrigen Metriken brauchen eine Entry- oder Enterprise-Lizenz.</translation>
     </message>
+    <message>
+        <source>the disk of {path} on {nodes} is full</source>
+        <translation>die Platte von {path} auf {nodes} ist voll</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

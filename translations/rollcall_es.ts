@@ -21307,6 +21307,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>The other metrics need an Entry or Enterprise licence.</source>
         <translation>Las demás métricas necesitan una licencia Entry o Enterprise.</translation>
     </message>
+    <message>
+        <source>the disk of {path} on {nodes} is full</source>
+        <translation>el disco de {path} en {nodes} está lleno</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -21307,6 +21307,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>The other metrics need an Entry or Enterprise licence.</source>
         <translation>Les autres métriques nécessitent une licence Entry ou Enterprise.</translation>
     </message>
+    <message>
+        <source>the disk of {path} on {nodes} is full</source>
+        <translation>le disque de {path} sur {nodes} est plein</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

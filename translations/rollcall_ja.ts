@@ -21068,6 +21068,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>The other metrics need an Entry or Enterprise licence.</source>
         <translation>その他のメトリクスには Entry または Enterprise ライセンスが必要です。</translation>
     </message>
+    <message>
+        <source>the disk of {path} on {nodes} is full</source>
+        <translation>{nodes}の{path}のディスクが満杯です</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

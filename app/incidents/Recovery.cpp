@@ -81,7 +81,7 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
         fault.target = target->settings.name;
         fault.address = lastingAddressOf(target->settings);
     }
-    QStringList sources = target ? evidenceFor(fault, *target) : QStringList();
+    QStringList sources = target ? evidenceFor(fault, *target, m_state.utc) : QStringList();
     if (sources.isEmpty() && isOfActivity(fault.code) && m_state.activities && m_state.activities->log)
         sources << u"metrics"_s; // the access log stands in for them
     if (sources.isEmpty() && fault.code == Code::ActivitySlow && target && target->facts.reachability.isLive() &&
@@ -95,7 +95,9 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
     if (entryOf(fault.code).shownIn == ShownIn::Itself)
         return Proof::Well;
     if (fault.target.isEmpty()) {
-        const auto shows = [&fault](const TargetStatePtr &each) { return !evidenceFor(fault, *each).isEmpty(); };
+        const auto shows = [&](const TargetStatePtr &each) {
+            return !evidenceFor(fault, *each, m_state.utc).isEmpty();
+        };
         return !sources.isEmpty() || std::ranges::any_of(m_state.targets, shows) ? Proof::Well : Proof::Unseen;
     }
     if (!target)

@@ -257,14 +257,13 @@ std::vector<QJsonObject> stuckEvidence(const std::vector<StackDump> &dumps)
 
 QJsonArray listedPlaces(const StackDump &dump, const std::vector<WaitPlace> &places, qsizetype most)
 {
-    constexpr qsizetype MostFrames = 32;
     QJsonArray listed;
     for (const WaitPlace &place : oneForEachKind(places)) {
         QJsonObject json = placeEvidence(dump, place);
         if (place.before)
             json.insert(u"before", *place.before);
-        json.insert(u"stack", QJsonArray::fromStringList(place.stack.mid(0, MostFrames)));
-        json.insert(u"sources", QJsonArray::fromStringList(place.sources.mid(0, MostFrames)));
+        json.insert(u"stack", QJsonArray::fromStringList(place.stack));
+        json.insert(u"sources", QJsonArray::fromStringList(place.sources));
         json.insert(u"excess", place.isExcess);
         json.insert(u"lasting", place.isStuck && place.before >= (place.kind->many > 0 ? place.kind->many : Crowd));
         listed.append(json);
@@ -283,11 +282,13 @@ QString placeKeyOf(const QJsonObject &listed)
 
 DumpSummary dumpSummary(const StackDump &dump, const DumpBaseline &baseline)
 {
-    constexpr qsizetype MostPlaces = 6;
-    const std::vector<WaitPlace> places = placesOf(dump, baseline);
+    constexpr qsizetype MostPlaces = 6, MostFrames = 32;
+    std::vector<WaitPlace> places = placesOf(dump, baseline);
     int ofWebSockets = 0;
     int perWebSocket = 0;
-    for (const WaitPlace &place : places) {
+    for (WaitPlace &place : places) {
+        place.stack = place.stack.mid(0, MostFrames);
+        place.sources = place.sources.mid(0, MostFrames);
         ofWebSockets += place.isOfWebSockets ? place.count : 0;
         perWebSocket += isOnePerWebSocket(place, baseline.websockets.value_or(0)) ? 1 : 0;
     }

@@ -204,6 +204,18 @@ public:
         return s.byProduct({{"mattermost", unmeasured}}, unmeasuredElsewhere);
     }
 
+    static QString diskFilling(const FindingText &s)
+    {
+        if (s.number(u"fullSeconds") <= 1)
+            return s.say({QT_TR_NOOP("the disk of {path} on {nodes} is full")});
+        return s.say({QT_TR_NOOP("at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}")});
+    }
+    static QString diskFillingBrief(const FindingText &s)
+    {
+        if (s.number(u"fullSeconds") <= 1)
+            return s.say({QT_TR_NOOP("disk full")});
+        return s.say({QT_TR_NOOP("disk full in about {fullSeconds}")});
+    }
     static constexpr StepText filling[] = {
         {QT_TR_NOOP("Find what is growing there, and delete what is not needed, or enlarge the disk.")},
     };
@@ -361,8 +373,8 @@ public:
          .rank = Rank::Trend,
          .hold = Hold::None,
          .shownIn = ShownIn::Machine,
-         .sentence = QT_TR_NOOP("at this rate, the disk of {path} on {nodes} is full in about {fullSeconds}"),
-         .brief = QT_TR_NOOP("disk full in about {fullSeconds}"),
+         .sentence = diskFilling,
+         .brief = diskFillingBrief,
          .advice = filling,
          .past = {QT_TR_NOOP("a disk of {nodes} was filling up")}},
     };

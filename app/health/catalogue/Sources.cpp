@@ -79,7 +79,7 @@ const Outcome *lastResultOf(const TargetFacts &facts, bool onlyContact)
     return newest;
 }
 
-QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
+QStringList evidenceFor(const TargetFault &fault, const TargetState &target, const QDateTime &utc)
 {
     const TargetFacts &facts = target.facts;
     const ShownIn shownIn = entryOf(fault.code).shownIn;
@@ -158,7 +158,7 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case ShownIn::Pods:
         return sourceIf(!fault.target.isEmpty(), "answer");
     case ShownIn::Machine:
-        return sourceIf(facts.machine.orEmpty().isDiskFollowed, "machine");
+        return sourceIf(facts.machine.orEmpty().isDiskFollowed && facts.machine.orEmpty().isRecentAt(utc), "machine");
     case ShownIn::Log:
         return sourceIf(facts.logSurvey.orEmpty().status == LogFact::Status::Read, "log");
     case ShownIn::Unstated:
@@ -182,9 +182,11 @@ bool canBeCompared(const TargetFault &fault, const TargetState &target, const Cl
     const bool isOfOneVersion = fault.code == Code::ConfigMismatch || fault.code == Code::ConfigClientMismatch;
     int lead = 0;
     for (const TargetStatePtr &peer : state.targets) {
-        if (peer->settings.isNode() && peer->settings.product == target.settings.product &&
-            peer->settings.role == target.settings.role)
-            lead += evidenceFor(fault, *peer).isEmpty() || (isOfOneVersion && peer->version != target.version) ? -1 : 1;
+        if (!peer->settings.isNode() || peer->settings.product != target.settings.product ||
+            peer->settings.role != target.settings.role)
+            continue;
+        const bool isUnread = evidenceFor(fault, *peer, state.utc).isEmpty();
+        lead += isUnread || (isOfOneVersion && peer->version != target.version) ? -1 : 1;
     }
     return lead > 0;
 }

@@ -9,7 +9,7 @@ namespace rollcall {
 
 /// The kinds of current facts of this target in which the fault would show; empty if it could not be seen there now.
 /// The names are stored with open incidents.
-QStringList evidenceFor(const TargetFault &fault, const TargetState &target);
+QStringList evidenceFor(const TargetFault &fault, const TargetState &target, const QDateTime &utc);
 /// A difference also vanishes when there is nothing left to differ from.
 bool canBeCompared(const TargetFault &fault, const TargetState &target, const ClusterState &state);
 /// See WarmUp.

@@ -200,7 +200,7 @@ bool isWanted(const ProbeSpec &probe, const ClusterFile &file, const std::vector
         // profiling is disabled as well.
         const Outcome *metrics = lastRun(own, u"metrics"_s);
         return metrics != nullptr && metrics->kind == Outcome::Kind::Absent &&
-               isRested(own, probe.id, minute / 4); // often enough to tell a leak in three minutes
+               isRested(own, probe.id, minute / 4); // a trend needs many readings
     }
     case Topic::Jobs:
         return isFirstLive(file, all, target) && isJobTypeDue(own, probe.id, 5 * minute);

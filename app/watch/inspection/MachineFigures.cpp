@@ -69,6 +69,9 @@ std::optional<MachineFact> MachineFigures::take(const QByteArray &output, const 
         else
             lines.try_emplace(words.front(), words);
     }
+    // One that was filling up may be missing from this reading.
+    if (fact.diskSeconds == 0 && std::ranges::any_of(m_disks, [](const auto &each) { return each.second.isFilling; }))
+        fact.isDiskFollowed = false;
     const auto figure = [&lines](const char *name, qsizetype index = 1) { return figureAt(lines[name], index); };
     fact.uptimeSeconds = std::round(figure("Uptime"));
     if (figure("MemTotal") <= 0)
@@ -119,8 +122,10 @@ void MachineFigures::followDisk(MachineFact &fact, const QString &mount, double 
     // A backup also writes fast, but not for an hour.
     const bool isFollowed = disk.used.back().first - disk.used.front().first >= DiskMinutes / 2;
     const auto crossing = isFollowed ? steadyCrossing(disk.used, used + free, disk.isFilling) : std::nullopt;
-    disk.isFilling = crossing && crossing->expected <= std::chrono::hours(disk.isFilling ? 36 : 24);
-    const double seconds = disk.isFilling ? wholeSeconds(crossing->expected) : 0;
+    // A full disk no longer grows. A small one without room is a read-only image.
+    const bool isFull = free < 1e6 && used > 1e9;
+    disk.isFilling = isFull || (crossing && crossing->expected <= std::chrono::hours(disk.isFilling ? 36 : 24));
+    const double seconds = isFull ? 1 : disk.isFilling ? wholeSeconds(crossing->expected) : 0;
     const bool isWorse = seconds > 0 || fact.diskSeconds > 0
                              ? seconds > 0 && (fact.diskSeconds == 0 || seconds < fact.diskSeconds)
                              : fact.disk.isEmpty() || used * fact.diskFree > fact.diskUsed * free;

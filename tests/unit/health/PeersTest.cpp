@@ -3,6 +3,7 @@
 #include "Bench.h"
 
 #include "cluster/RuleSettings.h"
+#include "health/catalogue/Sources.h"
 #include "health/tracking/TargetTracker.h"
 
 #include <cmath>
@@ -424,6 +425,17 @@ TEST(Goroutines, WithoutAThresholdTheTimeRunsToTheEndOfTheMemoryOrElseToTwiceAsM
     EXPECT_EQ(bench.evidence(Code::GoroutinesRising).value("memorySeconds"_L1).toDouble(), 3600);
     EXPECT_FALSE(bench.evidence(Code::GoroutinesRising).contains("doublingSeconds"_L1));
     EXPECT_EQ(bytes(bench.evidence(Code::NodeDiskFilling)), R"({"fullSeconds":7200,"path":"/opt"})");
+}
+
+TEST(Disks, AnOldReadingProvesNoRecovery)
+{
+    Bench bench(1);
+    bench.ping(1);
+    bench.answer(1, u"machine"_s, {MachineFact{.at = bench.utc().toMSecsSinceEpoch(), .isDiskFollowed = true}});
+    const auto state = bench.state();
+    const TargetFault fault{.code = Code::NodeDiskFilling};
+    EXPECT_FALSE(evidenceFor(fault, *state->targets.front(), bench.utc()).isEmpty());
+    EXPECT_TRUE(evidenceFor(fault, *state->targets.front(), bench.utc().addSecs(16 * 60LL)).isEmpty());
 }
 
 TEST(Goroutines, ALeakEndsOnlyWhenItStopsRising)

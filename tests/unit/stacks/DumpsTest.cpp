@@ -65,6 +65,14 @@ TEST(Dumps, EachFunctionHasItsFileAndLineWithoutTheBuildersFolders)
     EXPECT_EQ(dumpOf(threads("BLOCKED", "a.B.c")).groups.at(0).sources, QStringList{u"A.java:1"_s});
 }
 
+TEST(Dumps, OnlyTheSummaryCutsALongStack)
+{
+    const StackDump dump =
+        dumpOf("goroutine 1 [select]:\n" + QByteArray("main.walk()\n\tmain.go:7 +0x1\n").repeated(40));
+    EXPECT_EQ(listedPlaces(dump, placesOf(dump, {}), 1).at(0)[u"stack"].toArray().size(), 40);
+    EXPECT_EQ(dumpSummary(dump, {}).places.at(0)[u"stack"].toArray().size(), 32);
+}
+
 TEST(Dumps, WebSocketsAreOneRow)
 {
     const QJsonArray rows = dumpSummary(realDump("idle-websockets"), {.websockets = 300}).places;

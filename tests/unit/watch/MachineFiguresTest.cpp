@@ -79,5 +79,20 @@ TEST_F(Machine, ADiskIsFillingOnlyAfterAnHourOfGrowthThatFillsItWithinADay)
     EXPECT_NEAR(filling.diskSeconds, 390 * 60, 39 * 60);
 }
 
+TEST_F(Machine, ADiskThatIsFullOrMissingHasNotRecovered)
+{
+    for (qint64 minute = 0; minute <= 180; minute += 2)
+        ASSERT_EQ(at(minute, 2048, 100'000).diskSeconds, 1) << minute;
+    const QByteArray others = "MemTotal: 8388608 kB\n/dev/sda1 10485760 5242880 5242880 50% /\n"
+                              "composefs 6000 6000 0 100% /usr\n";
+    const MachineFact without = figures.take(others, QDateTime::fromSecsSinceEpoch(1'800'010'920, Utc)).value();
+    EXPECT_EQ(without.diskSeconds, 0);
+    const QByteArray root = others.first(others.indexOf("composefs"));
+    EXPECT_FALSE(figures.take(root, QDateTime::fromSecsSinceEpoch(1'800'011'040, Utc)).value().isDiskFollowed);
+    const MachineFact cleared = at(186, 2048, 60'000);
+    EXPECT_EQ(cleared.diskSeconds, 0);
+    EXPECT_TRUE(cleared.isDiskFollowed);
+}
+
 } // namespace
 } // namespace rollcall::test
