@@ -100,7 +100,7 @@ std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &an
 std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
                                const Wording &wording, const QString &node)
 {
-    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 16> Procedures{{
+    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 17> Procedures{{
         {"upgrade"_L1, Upgrade},
         {"upgrade-with-downtime"_L1, UpgradeWithDowntime},
         {"config-change"_L1, ConfigChange},
@@ -110,6 +110,7 @@ std::vector<Check> preflightOf(const QString &procedure, const ClusterState &sta
         {"start"_L1, Capture},
         {"drain"_L1, Restart},
         {"undrain"_L1, Capture},
+        {"disable-plugin"_L1, Capture},
         {"maintain"_L1, Restart},
         {"config-repair"_L1, Restart},
         {"capture"_L1, Capture},

@@ -154,6 +154,7 @@ constexpr std::array Commands{
             "  start NAME              start this node\n"
             "  drain NAME              take this node out of the proxy, if another one serves\n"
             "  undrain NAME            put it back\n"
+            "  disable-plugin [ID]     see whether this plugin holds goroutines; or list the candidates\n"
             "  capture                 reproduce a fault with debug logging on\n"
             "  database-failover NAME  make this replica the primary\n"
             "  rollback JOURNAL        undo the procedure in this journal\n"

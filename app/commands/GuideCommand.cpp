@@ -59,7 +59,8 @@ OptionRows GuideCommand::options()
         {"folder"_L1, "DIR"_L1, "with backup: where on the host to put it (/var/backups/mattermost)"_L1},
         {"command"_L1, "TEXT"_L1, "with maintain: your own command, to run on each node"_L1},
         {"reboot"_L1, {}, "with maintain: reboot each node"_L1},
-        {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
+        {"strategy"_L1, "NAME"_L1,
+         "one-at-a-time or all-but-one; with disable-plugin: api, console, file or file-and-restart"_L1},
         {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
         {"trial"_L1, "FILE"_L1, "plan an upgrade with this result of rollcall trial"_L1},
@@ -186,7 +187,8 @@ Result<void> GuideCommand::startRound()
 std::vector<Agreement> GuideCommand::awaitedForHosts() const
 {
     return awaitedHostAgreements(m_watch->watch().file(), m_watch->agreements(),
-                                 m_wish.kind().isUpgrade() || m_wish.kind().copiesData() || m_wish.kind().isCleanUp());
+                                 m_wish.kind().isUpgrade() || m_wish.kind().copiesData() || m_wish.kind().isCleanUp() ||
+                                     m_wish.kind().disablesPlugin());
 }
 
 void GuideCommand::ask()
@@ -272,7 +274,10 @@ void GuideCommand::fetchFromHosts()
             m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_rules->upgrades.value().data))));
     m_fetch = std::make_unique<HostFetch>(m_watch->watch().hosts(), *m_watch->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this,
-            m_wish.kind().isCleanUp() ? &GuideCommand::readKept : &GuideCommand::finish, Qt::QueuedConnection);
+            m_wish.kind().isCleanUp()        ? &GuideCommand::readKept
+            : m_wish.kind().disablesPlugin() ? &GuideCommand::readPluginCalls
+                                             : &GuideCommand::finish,
+            Qt::QueuedConnection);
     m_fetch->start();
 }
 
@@ -304,6 +309,8 @@ void GuideCommand::finish()
                              [&state](const PastRollback &each) { return each.cluster == state->file->name; });
     request.value().times = pastTimesIn(journals::usualFolder());
     request.value().kept = m_kept;
+    request.value().changes = m_changes;
+    request.value().hook = m_hook;
     if (m_keptFetch)
         request.value().unfinished = unfinishedRequests(*state->file);
     const auto other = OtherProcedure::find(*state->file, OngoingWork::usualFolder(), m_clock.utc());
@@ -312,6 +319,8 @@ void GuideCommand::finish()
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
     if (prepared.cleanUp && prepared.decision != Plan::Decision::Refuse && !prepared.steps->ok())
         return printKept(prepared);
+    if (prepared.plugins && m_wish.subjects.isEmpty())
+        return printCandidates(prepared);
     if (prepared.plan.trial && !m_invocation.isDemo && !m_rehearsal) {
         if (const Result<void> kept = keepTrialAt(keptTrial, prepared.plan.trial); !kept)
             complain(m_terminal.errors, kept.error().message);
@@ -335,9 +344,9 @@ void GuideCommand::finish()
             return fail(prepared.steps->error());
         else // the path is known, and the steps are the vendor's
             complain(m_terminal.errors, prepared.steps->error().message);
-    } else if ((m_wish.kind().isFailover() ||
-                ((m_wish.kind().isRepair() || m_wish.kind().copiesData() || m_wish.kind().isCleanUp()) &&
-                 m_invocation.isJson)) &&
+    } else if ((m_wish.kind().isFailover() || ((m_wish.kind().isRepair() || m_wish.kind().copiesData() ||
+                                                m_wish.kind().isCleanUp() || m_wish.kind().disablesPlugin()) &&
+                                               m_invocation.isJson)) &&
                !prepared.steps->ok()) {
         complain(m_terminal.errors, prepared.steps->error().message);
     }

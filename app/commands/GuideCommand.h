@@ -48,6 +48,9 @@ private:
     void readKept();
     /// Ends the command.
     void printKept(const Preparation &prepared);
+    void readPluginCalls();
+    /// Ends the command.
+    void printCandidates(const Preparation &prepared);
     void finish();
     void printRefusal(const QString &why);
     void refuse(const QString &why);
@@ -80,7 +83,10 @@ private:
     std::unique_ptr<HostFetch> m_fetch;
     std::shared_ptr<KeptList> m_kept = std::make_shared<KeptList>();
     std::unique_ptr<KeptFetch> m_keptFetch; ///< null but for a clean-up
-    bool m_isRestarting = false;            ///< the rehearsal: it is to begin anew
+    std::vector<HistoryEvent> m_changes;    ///< only for a plugin, like the next two
+    Job m_stacks;
+    QString m_hook;
+    bool m_isRestarting = false; ///< the rehearsal: it is to begin anew
     bool m_isRoundOver = false;
     bool m_isFinished = false;
 };

@@ -7,6 +7,7 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
 #include "platform/Streams.h"
+#include "watch/inspection/DumpFetch.h"
 
 #include <QJsonDocument>
 #include <QSocketNotifier>
@@ -126,7 +127,12 @@ bool GuideFollow::begin(std::optional<RunScope> granted)
          .probeNow = [&watch = m_watch](TargetId target) { watch.probeNow(target); },
          .withoutSecrets = [&watch = m_watch](const QString &text) { return watch.withoutSecrets(text); },
          .rehearse = m_options.perform,
-         .testNow = [&watch = m_watch] { watch.testNow(); }},
+         .testNow = [&watch = m_watch] { watch.testNow(); },
+         .post = std::bind_front(&Watch::post, &m_watch),
+         .readStacks =
+             [&watch = m_watch](const QStringList &nodes, auto done) {
+                 return DumpFetch::start(watch.bundleSource(), nodes, std::move(done));
+             }},
         m_clock, session);
     if (!opened) {
         fail(opened.error());
@@ -391,7 +397,7 @@ void GuideFollow::askForStep()
     if (action.offer.commands.empty() || action.offer.isInteractive)
         return m_printer->say(u"Rollcall cannot run anything now."_s);
     for (const StepOffer::Command &each : action.offer.commands)
-        m_printer->sayCommand(each.remote.login == RemoteCommand::Here
+        m_printer->sayCommand(!runsOverSsh(each.remote)
                                   ? u"  %1$ %2"_s.arg(each.remote.login, each.remote.shell)
                                   : u"  %1 (ssh %2)$ %3"_s.arg(each.host, each.remote.login, each.remote.shell));
     for (const ProcedureCommand &each : action.offer.byHand)

@@ -8,6 +8,7 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/procedure/Script.h"
 #include "guide/rollout/MigrationProgress.h"
+#include "guide/rollout/PluginTest.h"
 #include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
@@ -293,7 +294,9 @@ void GuidePrinter::showStep(const StepOffer &offer)
     for (const QString &line : dueTaskLines(*m_rollout->state().plan, m_rollout->state().step))
         say(u"  "_s + line);
     if (!offer.commands.empty() && !offer.isInteractive)
-        say(offer.needsSsh() ? u"  Type run to run this over ssh."_s : u"  Type run to run this on this computer."_s);
+        say(offer.needsSsh()   ? u"  Type run to run this over ssh."_s
+            : offer.needsApi() ? u"  Type run to send this with Rollcall's token."_s
+                               : u"  Type run to run this on this computer."_s);
 }
 
 void GuidePrinter::showAdvice(const QString &phase, const StepAdvice &advice)
@@ -414,6 +417,14 @@ void GuidePrinter::showEnd(bool isLeftToUndo)
     }
     if (isLeftToUndo && (m_rollout->state().plan->isRollback() || !m_rollout->remainingUndo().empty()))
         say(u"To be guided back: "_s + commandFor(u"rollback"_s));
+    const RolloutState &state = m_rollout->state();
+    const std::optional<PluginTest> test =
+        state.phase == RolloutPhase::Completed ? PluginTest::of(state) : std::nullopt;
+    if (test && !state.plan->isRollback())
+        say(u"To enable it again: "_s + commandFor(u"rollback"_s));
+    if (test && !test->next.isEmpty())
+        say(u"To test the next one: %1 disable-plugin %2 %3"_s.arg(m_command, shellWord(test->next),
+                                                                   m_isRunning ? u"--run"_s : u"--follow"_s));
 }
 
 void GuidePrinter::update(const StepOffer &offer, bool mayAsk)

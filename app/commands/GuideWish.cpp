@@ -7,6 +7,7 @@
 #include "base/NearestWord.h"
 #include "base/TypedText.h"
 #include "guide/plan/CleanUp.h"
+#include "guide/plan/PluginSearch.h"
 
 namespace rollcall {
 
@@ -23,7 +24,7 @@ bool takes(const ProcedureKind &kind, const QStringList &subjects)
         return !subjects.isEmpty();
     if (kind.subject == GuideSubject::KeptItems)
         return true;
-    if (kind.subject == GuideSubject::NodeOrAll)
+    if (kind.subject == GuideSubject::NodeOrAll || kind.subject == GuideSubject::Plugin)
         return subjects.size() <= 1;
     return subjects.size() == (kind.needsName() || kind.isRestore() ? 1 : 0) &&
            (!kind.addsNode() || subjects.front().indexOf(u'=') > 0);
@@ -92,8 +93,8 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
         wish.soak = soak.value();
     }
     wish.isConfigInDatabase = arguments.isSet(u"config-in-database"_s);
-    if (wish.isConfigInDatabase && !kind.isOfSettings())
-        return usageError(u"--config-in-database only applies to config-change and config-repair"_s);
+    if (wish.isConfigInDatabase && !kind.isOfSettings() && !kind.disablesPlugin())
+        return usageError(u"--config-in-database only applies to config-change, config-repair and disable-plugin"_s);
     wish.folder = arguments.value(u"folder"_s);
     if (arguments.isSet(u"folder"_s) && (!kind.isBackup() || !wish.resume.isEmpty() || !wish.folder.startsWith(u'/')))
         return usageError(u"--folder takes a full path on the host, and only applies to a backup that has not begun"_s);
@@ -119,23 +120,23 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
     if (!takes(kind, wish.subjects))
         return usageError(
             u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node, start, "
-            u"drain, undrain and "
-            u"database-failover one NAME, restore one BACKUP, clean-up any ITEMs, restart and maintain one NAME or "
-            u"none, and the "
-            "other procedures nothing"_s);
+            "drain, undrain and database-failover one NAME, restore one BACKUP, clean-up any ITEMs, restart and "
+            "maintain one NAME or none, disable-plugin one ID or none, and the other procedures nothing"_s);
     if (kind.isCleanUp() && wish.follows && wish.subjects.isEmpty() && wish.resume.isEmpty())
         return usageError(u"name the ITEMs to delete; without --run and --follow, clean-up lists them"_s);
+    if (kind.disablesPlugin() && wish.follows && wish.subjects.isEmpty() && wish.resume.isEmpty())
+        return usageError(u"name the plugin's ID; without --run and --follow, disable-plugin lists the candidates"_s);
     if (const Result<void> change = readChange(arguments, wish); !change)
         return change.error();
     if (kind.isRollingUpgrade())
-        wish.strategy = PlanInput::Strategy::OneAtATime;
+        wish.strategy = kind.strategies.front();
     if (arguments.isSet(u"strategy"_s)) {
-        const QString strategy = arguments.value(u"strategy"_s);
-        if (!kind.hasStrategies || (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
-            return usageError(
-                u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade and config-change"_s +
-                didYouMean(strategy, {u"one-at-a-time"_s, u"all-but-one"_s}));
-        wish.strategy = strategy == "all-but-one"_L1 ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
+        wish.strategy = arguments.value(u"strategy"_s);
+        if (kind.strategies.isEmpty())
+            return usageError(u"--strategy only applies to upgrade, config-change and disable-plugin"_s);
+        if (!kind.strategies.contains(wish.strategy))
+            return usageError(u"--strategy takes one of "_s + kind.strategies.join(u", "_s) +
+                              didYouMean(wish.strategy, kind.strategies));
     }
     return wish;
 }
@@ -147,8 +148,7 @@ Result<GuideRequest> GuideWish::requestFor(const ClusterFile &file) const
     choices.procedure = procedure;
     request.allowsUnknownMajor = allowsUnknownMajor;
     choices.isConfigInDatabase = isConfigInDatabase;
-    if (strategy)
-        choices.strategy = strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
+    choices.strategy = strategy;
     choices.to = to ? to->toString() : ownVersion;
     if (!command.isEmpty())
         choices.values.insert(u"command"_s, command);
@@ -160,6 +160,8 @@ Result<GuideRequest> GuideWish::requestFor(const ClusterFile &file) const
         choices.values.insert(u"backup"_s, subjects.value(0));
     if (kind().subject == GuideSubject::KeptItems)
         choices.values.insert(CleanUp::ChosenKey, subjects.join(u' '));
+    if (kind().subject == GuideSubject::Plugin)
+        choices.values.insert(PluginKey, subjects.value(0));
     if (kind().subject == GuideSubject::Keys)
         wantedsettings::put(choices, subjects);
     if (kind().needsName())

@@ -14,9 +14,9 @@ struct GuideWish
     QString procedure;         ///< one of the contract; empty only with `resume`
     QStringList subjects;      ///< `config-change`: keys; `add-node`: `NAME=URL`; `remove-node`: a name
     std::optional<Version> to; ///< of the upgrades alone; absent there: one is only suggested
-    std::optional<PlanInput::Strategy> strategy; ///< absent: as the settings need it
-    QString ownVersion;                          ///< of `maintain`, as the nodes will report it; or of PostgreSQL
-    QString folder;                              ///< for a backup, on the host; empty: the usual one
+    QString strategy;          ///< empty: as the site needs it
+    QString ownVersion;        ///< of `maintain`, as the nodes will report it; or of PostgreSQL
+    QString folder;            ///< for a backup, on the host; empty: the usual one
     QString command;
     bool reboots = false;
     bool isConfigInDatabase = false;

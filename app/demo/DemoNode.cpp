@@ -25,6 +25,11 @@ HttpAnswer jsonAnswer(const QByteArray &body)
     return answer;
 }
 
+bool switchesPlugin(const QByteArray &path)
+{
+    return path.startsWith("/api/v4/plugins/") && (path.endsWith("/enable") || path.endsWith("/disable"));
+}
+
 HttpAnswer ldapTest(const DemoNode &node)
 {
     if (node.life().release().isRecorded() || node.lacksLicence())
@@ -218,8 +223,9 @@ HttpAnswer DemoNode::answer(const HttpQuestion &question)
     if (std::optional<HttpAnswer> reply = m_messaging.answer(question))
         return *reply;
     const bool isLdapTest = path == "/api/v4/ldap/test";
-    const bool takesPost = isLdapTest || path == "/api/v4/config/reload" || path == "/api/v4/logs/query";
-    if (isGet ? isLdapTest : question.method != "POST" || !takesPost)
+    const bool takesPost =
+        isLdapTest || switchesPlugin(path) || path == "/api/v4/config/reload" || path == "/api/v4/logs/query";
+    if (isGet ? isLdapTest || switchesPlugin(path) : question.method != "POST" || !takesPost)
         return notFound(question); // HEAD, too: the real router knows it on no route
     if (path == "/api/v4/system/ping") {
         HttpAnswer reply = ping(question);
@@ -277,7 +283,8 @@ HttpAnswer DemoNode::privileged(const HttpQuestion &question)
     const bool isTooOld = (path == "/api/v4/logs/download" && !m_life.release().isSince(9, 11)) ||
                           (path == "/api/v4/logs/query" && !m_life.release().isSince(7, 0));
     const bool isOfJobs = path.startsWith("/api/v4/jobs/type/");
-    if (isTooOld || (!isOfJobs && std::find(Known.begin(), Known.end(), QByteArrayView(path)) == Known.end()))
+    if (isTooOld || (!isOfJobs && !switchesPlugin(path) &&
+                     std::find(Known.begin(), Known.end(), QByteArrayView(path)) == Known.end()))
         return notFound(question);
     if (!isAuthorised(question)) {
         const bool hasToken = !question.header("Authorization").isEmpty();
@@ -285,8 +292,12 @@ HttpAnswer DemoNode::privileged(const HttpQuestion &question)
     }
     if (path == "/api/v4/users/me")
         return recorded("users-me");
-    if (has(Trouble::TokenForbidden) || (has(Trouble::TokenOfViewer) && path == "/api/v4/jobs/type/migrations"))
+    const bool needsAdmin =
+        path == "/api/v4/jobs/type/migrations" || path == "/api/v4/config/reload" || switchesPlugin(path);
+    if (has(Trouble::TokenForbidden) || (has(Trouble::TokenOfViewer) && needsAdmin))
         return recorded("cluster-status-forbidden");
+    if (switchesPlugin(path))
+        return switchPlugin(QString::fromUtf8(path.split('/').at(4)), path.endsWith("/enable"));
     if (isOfJobs)
         return jsonAnswer("[]");
     const bool isRestrictable =
@@ -355,7 +366,9 @@ HttpAnswer DemoNode::pluginStatuses() const
             rows.append(QJsonObject{{u"plugin_id"_s, name.toLower()},
                                     {u"cluster_id"_s, QString::fromLatin1(node->m_clusterId)},
                                     {u"plugin_path"_s, QString(u"plugins/"_s + name.toLower())},
-                                    {u"state"_s, hasFailed ? FailedToStart : Running},
+                                    {u"state"_s, !node->m_config.runsPlugin(name.toLower()) ? 0
+                                                 : hasFailed                                ? FailedToStart
+                                                                                            : Running},
                                     {u"error"_s, hasFailed ? u"unable to start plugin: permission denied"_s : u""_s},
                                     {u"name"_s, name},
                                     {u"version"_s, version}});
@@ -365,6 +378,19 @@ HttpAnswer DemoNode::pluginStatuses() const
             add(u"Zoom"_s, u"1.8.0"_s, false);
     }
     return jsonAnswer(QJsonDocument(rows).toJson(QJsonDocument::Compact));
+}
+
+HttpAnswer DemoNode::switchPlugin(const QString &plugin, bool isEnabled)
+{
+    if (m_config.isReadOnly())
+        return apiError("500 Internal Server Error", "app.plugin.config.app_error",
+                        "Error saving plugin state in config.");
+    for (const auto &node : m_world.nodes) {
+        if (!node->m_config.changeSetting(pluginSwitch(plugin), isEnabled ? u"true"_s : u"false"_s))
+            return apiError("404 Not Found", "app.plugin.not_installed.app_error", "Plugin is not installed.");
+        node->m_config.reload();
+    }
+    return jsonAnswer(R"({"status":"OK"})");
 }
 
 HttpAnswer DemoNode::schemaVersion() const

@@ -137,6 +137,7 @@ private:
     HttpAnswer privileged(const HttpQuestion &question);
     HttpAnswer clusterStatus() const;
     HttpAnswer pluginStatuses() const;
+    HttpAnswer switchPlugin(const QString &plugin, bool isEnabled);
     HttpAnswer schemaVersion() const;
     HttpAnswer login(const HttpQuestion &question) const;
     /// Where there is to be one: true also where there is to be none.

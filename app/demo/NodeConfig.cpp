@@ -116,7 +116,7 @@ Result<void> NodeConfig::changeSetting(const QString &key, const QString &value)
     if (!wanted)
         return wanted.error();
     // Set back, it is the configuration that it was.
-    if (usual[key.section(u'.', 0, 0)][key.section(u'.', 1)] == wanted.value())
+    if (settingIn(usual, key) == wanted.value())
         m_file.erase(key);
     else
         m_file[key] = wanted.value();
@@ -162,6 +162,17 @@ QByteArray NodeConfig::configHash() const
 QByteArray NodeConfig::atVersion(QByteArray body) const
 {
     return body.replace(RecordedVersion, m_node.version());
+}
+
+bool NodeConfig::runsPlugin(const QString &plugin) const
+{
+    return changedSetting(pluginSwitch(plugin)).toBool(true);
+}
+
+bool NodeConfig::isReadOnly() const
+{
+    const QJsonValue cluster = configurationWith(settingsInForce()).value(u"ClusterSettings");
+    return cluster[u"Enable"].toBool() && cluster[u"ReadOnlyConfig"].toBool();
 }
 
 bool NodeConfig::isProfiled() const
@@ -238,7 +249,8 @@ HttpAnswer NodeConfig::configuration() const
     HttpAnswer reply = recorded("config-admin-node1");
     Settings settings = settingsInForce();
     if (m_node.has(Trouble::TokenOfViewer))
-        settings[u"JobSettings.RunJobs"_s] = settings[u"JobSettings.RunScheduler"_s] = QJsonValue::Null;
+        settings[u"JobSettings.RunJobs"_s] = settings[u"JobSettings.RunScheduler"_s] =
+            settings[u"ServiceSettings.GoroutineHealthThreshold"_s] = QJsonValue::Null;
     if (m_node.has(Trouble::TokenOfViewer) && !m_node.life().release().isRecorded())
         settings[u"CacheSettings.CacheType"_s] = settings[u"CacheSettings.RedisAddress"_s] = QJsonValue::Null;
     // Written anew the keys are in another order, which a recorded release keeps as long as it can.

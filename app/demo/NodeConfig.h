@@ -27,6 +27,9 @@ public:
     QByteArray clientConfigHash() const;
     QByteArray configHash() const;
     bool isOverThreshold() const;
+    bool runsPlugin(const QString &plugin) const;
+    /// Whether the API may not change it, as is usual in a cluster.
+    bool isReadOnly() const;
     /// Whether somebody has turned on the metrics port of the free server, which then has only profiles.
     bool isProfiled() const;
     /// At its start.

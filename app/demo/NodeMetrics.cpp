@@ -105,7 +105,13 @@ HttpAnswer NodeMetrics::dump(bool isFull) const
     const int total = static_cast<int>(goroutines());
     const int sockets = static_cast<int>(websockets());
     return goroutineDump(
-        {total, sockets, m_leakingSince || m_node.has(Trouble::VersionLeaks) ? total - 3 * sockets - idle : 0}, isFull);
+        {total, sockets, isLeaking() || m_node.has(Trouble::VersionLeaks) ? total - 3 * sockets - idle : 0}, isFull);
+}
+
+/// The calls hang in one of the two plugins, and end with it.
+bool NodeMetrics::isLeaking() const
+{
+    return m_leakingSince && m_node.config().runsPlugin(u"zoom"_s);
 }
 
 double NodeMetrics::goroutines() const
@@ -120,7 +126,7 @@ double NodeMetrics::goroutines() const
         count *= 4.2;
     if (const auto since = m_node.since(Trouble::VersionLeaks))
         count += 8 * crowd * std::chrono::duration<double>(m_world.clock.now() - *since).count();
-    if (m_leakingSince) {
+    if (isLeaking()) {
         // 3.8: over three times its peers whatever both breathe.
         count =
             count * 3.8 + 1.5 * crowd * std::chrono::duration<double>(m_world.clock.now() - *m_leakingSince).count();

@@ -23,6 +23,7 @@ private:
     void fillMetrics(HttpAnswer &answer) const;
     HttpAnswer dump(bool isFull) const;
     double websockets() const;
+    bool isLeaking() const;
 
     DemoNode &m_node;
     SharedState &m_world;

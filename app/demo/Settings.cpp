@@ -6,6 +6,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <algorithm>
 
 namespace rollcall::demo {
 
@@ -31,6 +32,13 @@ void put(QJsonObject &config, const QString &section, std::initializer_list<std:
     for (const auto &[key, value] : values)
         part[key] = value;
     config[section] = part;
+}
+
+QJsonObject withSetting(QJsonObject part, const QString &key, const QJsonValue &value)
+{
+    const QString name = key.section(u'.', 0, 0);
+    part[name] = key == name ? value : withSetting(part.value(name).toObject(), key.section(u'.', 1), value);
+    return part;
 }
 
 bool isSecret(const QString &key)
@@ -66,6 +74,7 @@ void modernise(QJsonObject &config, const Release &release, const GossipSettings
          {hasFinalName ? u"EnableGossipEncryption"_s : u"EnableExperimentalGossipEncryption"_s, gossip.isEncrypted}});
     put(config, u"MetricsSettings"_s, {{u"EnableClientMetrics"_s, true}, {u"EnableNotificationMetrics"_s, true}});
     put(config, u"PluginSettings"_s, {{u"Enable"_s, true}});
+    apply({{pluginSwitch(u"github"_s), true}, {pluginSwitch(u"zoom"_s), true}}, config);
     put(config, u"SqlSettings"_s, {{u"DataSourceReplicas"_s, QJsonArray{Mask}}});
     put(config, u"CacheSettings"_s, {{u"CacheType"_s, u"redis"_s}, {u"RedisAddress"_s, u"redis.example.com:6379"_s}});
     drop(config, u"ElasticsearchSettings"_s, {"ConnectionUrl"_L1});
@@ -90,9 +99,20 @@ void modernise(QJsonObject &config, const Release &release, const GossipSettings
         config.remove(u"BleveSettings"_s);
 }
 
+QString pluginSwitch(const QString &plugin)
+{
+    return u"PluginSettings.PluginStates.%1.Enable"_s.arg(plugin);
+}
+
+QJsonValue settingIn(const QJsonObject &config, const QString &key)
+{
+    return std::ranges::fold_left(key.split(u'.'), QJsonValue(config),
+                                  [](const QJsonValue &part, const QString &name) { return part[name]; });
+}
+
 Result<QJsonValue> readSetting(const QJsonObject &config, const QString &key, const QString &value)
 {
-    const QJsonValue now = config[key.section(u'.', 0, 0)][key.section(u'.', 1)];
+    const QJsonValue now = settingIn(config, key);
     if (now.isUndefined())
         return Error{u"demo.unknown_setting"_s,
                      u"no setting of this name; it is section and name, such as ServiceSettings.SiteURL"_s};
@@ -109,7 +129,7 @@ Result<QJsonValue> readSetting(const QJsonObject &config, const QString &key, co
 
 Result<QJsonValue> otherSetting(const QJsonObject &config, const QString &key)
 {
-    const QJsonValue now = config[key.section(u'.', 0, 0)][key.section(u'.', 1)];
+    const QJsonValue now = settingIn(config, key);
     if (now.isBool())
         return QJsonValue(!now.toBool());
     if (now.isDouble())
@@ -121,12 +141,8 @@ Result<QJsonValue> otherSetting(const QJsonObject &config, const QString &key)
 
 void apply(const Settings &settings, QJsonObject &config)
 {
-    for (const auto &[name, value] : settings) {
-        const QString section = name.section(u'.', 0, 0);
-        const QString key = name.section(u'.', 1);
-        const bool isHidden = isSecret(key) && !value.toString().isEmpty();
-        put(config, section, {{key, isHidden ? QJsonValue(Mask) : value}});
-    }
+    for (const auto &[name, value] : settings)
+        config = withSetting(config, name, isSecret(name) && !value.toString().isEmpty() ? QJsonValue(Mask) : value);
 }
 
 std::map<QString, QString> toldToClients(const Settings &settings)

@@ -23,6 +23,11 @@ struct GossipSettings
 /// Brings the recorded configuration of 5.35 to what that release has: settings that came, went or were renamed.
 void modernise(QJsonObject &config, const Release &release, const GossipSettings &gossip);
 
+/// The key that turns a plugin on or off.
+QString pluginSwitch(const QString &plugin);
+/// By its dotted key; undefined if there is none.
+QJsonValue settingIn(const QJsonObject &config, const QString &key);
+
 /// Reads the value as the type that the setting has in that configuration. `demo.unknown_setting`, `demo.bad_value`.
 Result<QJsonValue> readSetting(const QJsonObject &config, const QString &key, const QString &value);
 

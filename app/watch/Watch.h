@@ -4,6 +4,7 @@
 
 #include "base/Clock.h"
 #include "cluster/ClusterFile.h"
+#include "guide/procedure/ApiRequest.h"
 #include "health/state/ClusterState.h"
 #include "history/WatchObserver.h"
 #include "net/HttpClient.h"
@@ -77,6 +78,8 @@ public:
     void probeNow(TargetId target = {});
     /// Has the canary, if there is one, post on every node.
     void testNow();
+    /// For a step that a person has consented to: sends a request without a body to a node's API, with its token.
+    Job post(const QString &node, const QString &path, std::function<void(api::Answer &&)> done);
     /// If a password was refused, reads the secrets again and tries once more; likewise for ssh. Only for when a
     /// person asks, because each attempt counts towards locking the account.
     void retryLogins();

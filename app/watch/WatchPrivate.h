@@ -118,6 +118,7 @@ private:
                                  m_options.sshProgram, [this] { metricsWayChanged(); }};
     PrometheusSource m_prometheus{m_clock, m_http};
     AnswerInbox m_inbox;
+    std::unique_ptr<HttpCall> m_post; ///< the last one; a guide sends one at a time
 
     std::unique_ptr<Timer> m_secretTimer;
     std::unique_ptr<Timer> m_sweepTimer; ///< ends the first sweep, which is all of a single round

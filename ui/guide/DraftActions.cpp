@@ -65,6 +65,16 @@ void DraftActions::readHosts(bool mayAsk)
         askForHosts(&m_page, m_prompts, m_clusters, request, read);
 }
 
+void DraftActions::readChanges()
+{
+    const ClusterKey cluster = m_page.cluster();
+    if (SeriesSource *series = m_clusters.series(cluster))
+        m_changes = series->read({{}, 0, m_guide.utc().toMSecsSinceEpoch()}, [this, cluster](SeriesAnswer &&answer) {
+            if (m_page.cluster() == cluster)
+                m_draft.setChanges(std::move(answer.events));
+        });
+}
+
 void DraftActions::askForKept()
 {
     if (!m_guide.hosts() || !m_draft.prepared() || !m_draft.prepared()->cleanUp)

@@ -19,6 +19,8 @@ public:
     /// A link or button of the plan; see GuideSections.h.
     void follow(const QString &link, const QString &row);
     void readHosts(bool mayAsk);
+    /// Fetches when the plugins were changed.
+    void readChanges();
     void tryOnCopy();
     void exportPlan();
 
@@ -37,6 +39,7 @@ private:
     GuideDraft &m_draft;
     ProcedureDialogs &m_dialogs;
     Page &m_page;
+    Job m_changes;
 };
 
 } // namespace rollcall

@@ -21,7 +21,6 @@
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
-#include <QAccessible>
 #include <QApplication>
 #include <QClipboard>
 #include <QHBoxLayout>
@@ -243,7 +242,9 @@ void GuidePage::reveal(const Link &link)
     const bool isOfOne =
         link.target.isValid() && std::ranges::count(m_draft.strategies(), u"one"_s, &GuideDraft::Choice::id) > 0;
     m_draft.setStrategy(isOfOne ? u"one"_s : QString());
-    if (m_draft.request().kind().isRestore() && !words.isEmpty())
+    if (m_draft.request().kind().disablesPlugin())
+        m_draft.setPlugin(words.value(0));
+    else if (m_draft.request().kind().isRestore() && !words.isEmpty())
         m_draft.setValue(u"backup"_s, words.join(u' '));
     else if (!words.isEmpty() && (m_draft.isUpgrade() || m_draft.request().kind().isDatabaseUpgrade()))
         m_draft.setVersion(words.front());
@@ -308,8 +309,8 @@ void GuidePage::showControls()
     const bool canGoBack = running && running->canRollBack();
     m_rollBack->setVisible(isUnderWay || canGoBack);
     m_rollBack->setEnabled(canGoBack);
-    setButtonRole(m_rollBack,
-                  isUnderWay && guide_sections::leadsBack(*running) ? ButtonRole::Primary : ButtonRole::Plain);
+    setButtonRole(m_rollBack, (isUnderWay || canGoBack) && guide_sections::leadsBack(*running) ? ButtonRole::Primary
+                                                                                               : ButtonRole::Plain);
     if (!isUnderWay)
         m_side->hide();
     m_export->setVisible(isOpen && !isUnderWay);
@@ -332,6 +333,7 @@ void GuidePage::refresh()
         m_dialogs.forgetName();
     }
     m_isListingKept = m_isListingKept && !running;
+    m_isListingPlugins = m_isListingPlugins && !running;
     m_isChoosing |= isOver; // the next one is seldom the same
     showControls();
     QStringList notices = running ? guide_sections::troubles(*running) : QStringList();
@@ -369,6 +371,9 @@ void GuidePage::showPlan()
         m_planning.readHosts(false);
         return m_draft.forgetKept(); // which leads back here
     }
+    if (const bool isOfPlugin = m_draft.request().kind().disablesPlugin();
+        !std::exchange(m_isListingPlugins, isOfPlugin) && isOfPlugin)
+        m_planning.readChanges();
     const ClusterState &state = *m_draft.state();
     const bool isKnown = !m_clusters.path(m_cluster).isEmpty() &&
                          ProcedureKind::of(m_draft.procedures().front().id).isUpgrade() &&
@@ -399,7 +404,7 @@ void GuidePage::showPlan()
     m_answers->setSections({answers}, GuideSheetView::Look::Bare);
     m_answers->fitHeight(height() / 3);
 
-    const bool mayRun = m_guide.mayRun(m_cluster);
+    const bool mayRun = m_guide.mayRun(m_cluster, m_draft.steps());
     m_run->setText(isBadTime && objection.isEmpty() ? tr("R&un Anyway…")
                    : m_draft.isFinishing()          ? m_draft.offerToFinish()
                    : m_draft.isUpgrade()            ? tr("R&un the Upgrade…")
@@ -439,7 +444,7 @@ void GuidePage::showProgress(GuideController &session)
     const bool hasMoved = std::exchange(m_announced, announcement) != announcement;
     if (hasMoved) {
         m_guard->restart();
-        m_marks.clear();
+        m_speaker.forget();
         speech::say(*this, announcement);
         m_sheet->toTop();
     }
@@ -449,38 +454,6 @@ void GuidePage::showProgress(GuideController &session)
         focusPrimary();
 }
 
-/// Says what the current step waits for, and when that changes.
-void GuidePage::sayConditions(const GuideController &session, const std::vector<GuideSection> &sections)
-{
-    if (!QAccessible::isActive() || !isVisible())
-        return;
-    for (const GuideSection &section : sections) {
-        const bool isMet = section.id == "met"_L1;
-        if ((section.isFolded && !isMet) || section.id == "overrides"_L1 || section.id == "stages"_L1)
-            continue;
-        QStringList awaited;
-        for (const GuideRow &row : section.rows) {
-            // Unknown and not yet take turns while the answers come in; both mean waiting.
-            const GuideMark mark = row.mark == GuideMark::Unknown ? GuideMark::Waiting : row.mark;
-            const auto before =
-                std::exchange(m_marks[(isMet ? u"unmet"_s : section.id) + row.id], {mark, row.actions.size()});
-            const bool isAnswered = mark == GuideMark::Good && session.state().statements.contains(row.id);
-            if (isMet && before.first == GuideMark::None && !isAnswered)
-                continue;
-            if (mark != GuideMark::None && before.first == GuideMark::None && !isAnswered)
-                awaited << row.text;
-            else if (mark != before.first || row.actions.size() > before.second)
-                speech::say(
-                    *this, speech::sentences(QStringList{row.text} +
-                                             (row.details.isEmpty() ? QStringList{guideMarkWord(mark)} : row.details)));
-        }
-        if (!awaited.isEmpty())
-            speech::say(*this, section.heading.isEmpty()
-                                   ? speech::sentences(awaited)
-                                   : tr("%1: %2").arg(section.heading, speech::sentences(awaited)));
-    }
-}
-
 void GuidePage::showStep()
 {
     const GuideController *running = session();
@@ -488,7 +461,7 @@ void GuidePage::showStep()
         return;
     const RolloutState &state = running->state();
     std::vector<GuideSection> sections = guide_sections::progress(*running, m_clusters.now(), m_guide.utc());
-    sayConditions(*running, sections);
+    m_speaker.say(*this, running->state(), sections);
     const auto take = [&sections](auto &&isMeant) {
         std::vector<GuideSection> taken;
         std::ranges::copy_if(sections, std::back_inserter(taken), isMeant);
@@ -513,7 +486,7 @@ void GuidePage::showStep()
 
     std::vector<GuideAction> choices =
         guide_sections::actions(*running, !m_guide.rehearsal(m_cluster).isEmpty() && m_rehearsed != state.current()->id,
-                                m_guide.mayRun(m_cluster));
+                                m_guide.mayRun(m_cluster, state.plan.get()));
     if (const GateStatus *question = running->rollout().question(); question && !pasted(question->gate.id).isEmpty())
         std::stable_partition(choices.begin(), choices.end(),
                               [](const GuideAction &each) { return each.is(ProcedureAction::Kind::Prove); });
@@ -534,7 +507,9 @@ void GuidePage::follow(const QString &link, const QString &row)
         Q_EMIT openWanted();
     else if (!m_cluster.isOpen())
         return;
-    else if (link == "upgrade-database"_L1 || link == "restore"_L1 || link == "backup"_L1)
+    else if (link == "disable-plugin"_L1 && !session())
+        m_draft.setPlugin(row);
+    else if (!ProcedureKind::of(link).id.isEmpty())
         reveal({.search = link == "backup"_L1 ? link : QString(link + u' ' + row)});
     else if (link == "output"_L1)
         Q_EMIT announced(m_draft.addOutput(row, m_sheet->fieldText(row)));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/guide/ConditionSpeaker.h"
 #include "ui/guide/DraftActions.h"
 #include "ui/models/GuideSheet.h"
 
@@ -52,7 +53,6 @@ private:
     void showPlan();
     void showProgress(GuideController &session);
     void showStep();
-    void sayConditions(const GuideController &session, const std::vector<GuideSection> &sections);
     void showReport(const GuideController &session);
     void setSummary(const GuideSummary &summary);
 
@@ -69,8 +69,7 @@ private:
     ProcedureDialogs m_dialogs;
     DraftActions m_planning;
     QString m_announced; ///< the step announced last
-    /// The mark of each of its conditions, as announced, and how many buttons it had.
-    QMap<QString, std::pair<GuideMark, std::size_t>> m_marks;
+    ConditionSpeaker m_speaker;
 
     RepeatGuard *m_guard;
     SheetColumn *m_column;
@@ -98,7 +97,8 @@ private:
     QString m_rehearsed; ///< the step that was last done on the built-in cluster
     ClusterKey m_hostsRead;
     bool m_isListingKept = false; ///< a clean-up is being drafted
-    bool m_isChoosing = false;    ///< the form is shown
+    bool m_isListingPlugins = false;
+    bool m_isChoosing = false; ///< the form is shown
 };
 
 } // namespace rollcall

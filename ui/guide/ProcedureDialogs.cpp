@@ -42,10 +42,11 @@ std::vector<Prompts::Confirmation::Section> consentDetails(const StepOffer &offe
             each.run);
     for (const StepOffer::Command &each : offer.commands) {
         const QString jump = each.remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(each.remote.jumpHost);
-        add(each.remote.login == RemoteCommand::Here
-                ? ProcedureDialogs::tr("On this computer")
-                : ProcedureDialogs::tr("On %1 (ssh %2)")
-                      .arg(Wording::plain(each.host), QString(jump + each.remote.login)),
+        add(each.remote.login == RemoteCommand::Here ? ProcedureDialogs::tr("On this computer")
+            : !runsOverSsh(each.remote)              ? ProcedureDialogs::tr("To the API of %1, with Rollcall's token")
+                                              .arg(Wording::plain(api::nodeOf(each.host)))
+                                        : ProcedureDialogs::tr("On %1 (ssh %2)")
+                                              .arg(Wording::plain(each.host), QString(jump + each.remote.login)),
             each.remote.shell);
     }
     return sections;
@@ -236,7 +237,7 @@ ProcedureDialogs::Question ProcedureDialogs::beforeStep(const GuideController &g
         .typed = nameToType(),
         .sections = consentDetails(offer),
         .refuse = tr("Cancel"),
-        .help = offer.needsSsh() ? u"run-a-step"_s : u"kubernetes"_s};
+        .help = offer.needsSsh() || offer.needsApi() ? u"run-a-step"_s : u"kubernetes"_s};
     if (!question.typed.isEmpty())
         question.text += u"\n\n"_s + tr("This is production.");
     return question;

@@ -5,6 +5,7 @@
 
 #include "base/TypedText.h"
 #include "cluster/Roles.h"
+#include "guide/plan/PluginSearch.h"
 #include "guide/run/KeptFetch.h"
 #include "health/state/SiteShape.h"
 #include "platform/BackgroundTask.h"
@@ -110,6 +111,11 @@ void GuideDraft::chooseDefaults()
 {
     if (request().kind().isRollingUpgrade() && isSingleServer(*m_state)) // known only once it has answered
         setProcedure(UpgradeWithDowntime);
+    if (request().kind().disablesPlugin() && !m_isPluginChosen) {
+        const PluginSearch search = PluginSearch::of(*m_state, {}, m_request.changes, m_request.times);
+        const QString first = search.candidates.empty() ? QString() : search.candidates.front().id;
+        m_revision += std::exchange(m_request.choices.values[PluginKey], first) != first ? 1 : 0;
+    }
     if (m_isVersionChosen || hasOwnVersion() || (!m_running && !m_request.choices.to.isEmpty()))
         return;
     const std::optional<Version> wanted = likelyVersion();
@@ -156,7 +162,7 @@ std::vector<GuideDraft::Choice> GuideDraft::strategies() const
         return {};
     std::vector<Choice> choices;
     // Which one fits depends on the settings.
-    if (needsKeys())
+    if (needsKeys() || request().kind().disablesPlugin())
         choices.push_back({{}, guide_words::strategy({})});
     for (const QString &id : known)
         choices.push_back({id, guide_words::strategy(id)});
@@ -195,15 +201,17 @@ void GuideDraft::setProcedure(const QString &id)
     m_request.choices.values.remove(u"backup"_s);
     m_request.choices.values.remove(u"backupFolder"_s);
     m_request.choices.values.remove(CleanUp::ChosenKey);
+    m_request.choices.values.remove(PluginKey);
+    m_isPluginChosen = false;
     offerLastBackup();
     if (hadOwnVersion || hasOwnVersion()) {
         m_request.choices.to.clear();
         m_request.choices.values.remove(u"command"_s);
         m_request.choices.values.remove(u"reboots"_s);
         m_isVersionChosen = false;
-        if (m_state)
-            chooseDefaults();
     }
+    if (m_state && (hadOwnVersion || hasOwnVersion() || request().kind().disablesPlugin()))
+        chooseDefaults();
     m_prepared.reset();
     revise();
 }
@@ -267,6 +275,21 @@ void GuideDraft::setSoak(Milliseconds soak)
 {
     if (std::exchange(m_soak, soak) != soak)
         Q_EMIT changed();
+}
+
+void GuideDraft::setPlugin(const QString &id)
+{
+    m_isPluginChosen = !id.isEmpty();
+    m_request.choices.values.insert(PluginKey, id);
+    chooseDefaults();
+    revise();
+}
+
+void GuideDraft::setChanges(std::vector<HistoryEvent> events)
+{
+    m_request.changes = std::move(events);
+    chooseDefaults();
+    revise();
 }
 
 bool GuideDraft::isUpgrade() const

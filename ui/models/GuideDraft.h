@@ -73,6 +73,10 @@ public:
     /// A value that the commands need; see ProcedureRequest::values. Empty: the usual one.
     void setValue(const QString &name, const QString &value);
     void setSoak(Milliseconds soak);
+    /// Empty: the likeliest candidate.
+    void setPlugin(const QString &id);
+    /// The cluster's events, oldest first, which tell when each plugin was changed.
+    void setChanges(std::vector<HistoryEvent> events);
 
     bool isUpgrade() const;
     bool isAudit() const { return request().procedure == Audit; }
@@ -153,6 +157,7 @@ private:
     std::optional<Version> m_running; ///< the lowest version of all nodes in m_state
     std::optional<Version> m_halfDone;
     bool m_isVersionChosen = false; ///< by the user; until then it follows the cluster
+    bool m_isPluginChosen = false;  ///< likewise
     QString m_product;              ///< of m_rules
     std::shared_ptr<const GuideRules> m_rules;
     GuideRequest m_request;

@@ -65,6 +65,8 @@ public:
         if (m_draft.plan())
             addPath();
         addBlockers();
+        if (m_draft.prepared())
+            add(candidates(m_draft));
         if (isFailureNews())
             addFailed();
         const bool isTried = m_draft.hasTrial() || m_draft.reason(PlanReason::Kind::TrialFailedBefore);

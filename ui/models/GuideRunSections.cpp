@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of a step that runs its commands over ssh.
+#include "guide/rollout/PluginTest.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/Aside.h"
 #include "guide/soak/Hold.h"
@@ -104,6 +105,10 @@ GuideRow transcript(const GuideController &session, bool isOfAll)
 
 bool leadsBack(const GuideController &session)
 {
+    if (session.state().isOver()) {
+        const std::optional<PluginTest> test = PluginTest::of(session.state());
+        return test && test->hasCleared();
+    }
     const GateStatus *question = session.rollout().question();
     const RunStop *stop = session.stop();
     return !session.state().plan->isRollback() &&
@@ -141,8 +146,9 @@ static void addStepActions(std::vector<GuideAction> &next, std::vector<GuideActi
                                          : GuideRuns::tr("Run this step…")});
         if (offer.isRest)
             others.push_back({Action::RunStepAgain, {}, again});
-        (offer.isInteractive ? next : others)
-            .push_back({Action::RunInTerminal, {}, GuideRuns::tr("Run in a terminal…")});
+        if (!offer.needsApi())
+            (offer.isInteractive ? next : others)
+                .push_back({Action::RunInTerminal, {}, GuideRuns::tr("Run in a terminal…")});
     }
 }
 

@@ -16,6 +16,11 @@ namespace rollcall::guide_sections {
 std::vector<GuideSection> plan(const GuideDraft &draft);
 /// The same for a clean-up: its list. Actions: `kept`, `hosts`, `check` and `output`. Ticks of its items.
 std::vector<GuideSection> kept(const GuideDraft &draft);
+/// The plugins that can be disabled; without rows for other procedures. Action: `disable-plugin`; the row is the
+/// plugin.
+GuideSection candidates(const GuideDraft &draft);
+/// Adds that action to the result of a test, once its plugin is enabled again.
+void offerNextPlugin(GuideSection &result, const RolloutState &state);
 std::vector<GuideRow> outlineRows(const std::vector<PlanOutline::Line> &lines, GuideMark ofTasks = GuideMark::Waiting);
 /// The tasks that are due at a step, or after the last. It may have no rows.
 GuideSection tasks(const ProcedurePlan &steps, std::size_t step);

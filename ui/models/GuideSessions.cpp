@@ -10,6 +10,7 @@
 #include "guide/rollout/RehearsalSender.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/Words.h"
+#include "watch/inspection/DumpFetch.h"
 
 #include <QDir>
 #include <QFile>
@@ -168,6 +169,10 @@ RolloutSession::Cluster GuideSessions::accessTo(ClusterKey cluster)
     access.withoutSecrets = [&clusters, cluster](const QString &text) {
         return clusters.contains(cluster) ? clusters.withoutSecrets(cluster, text) : text;
     };
+    access.post = std::bind_front(&OpenClusters::post, &clusters, cluster);
+    access.readStacks = [&clusters, cluster](const QStringList &nodes, auto done) {
+        return DumpFetch::start(clusters.bundleSource(cluster), nodes, std::move(done));
+    };
     access.rehearse = [this](const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done) {
         RehearsalSender{.send = m_rehearsal.send, .done = std::move(done)}.run(rehearsalOf(plan, step));
     };
@@ -251,9 +256,11 @@ void GuideSessions::retire(ClusterKey cluster)
     });
 }
 
-bool GuideSessions::mayRun(ClusterKey cluster) const
+bool GuideSessions::mayRun(ClusterKey cluster, const ProcedurePlan *plan) const
 {
     const ClusterStatePtr state = m_clusters.state(cluster);
+    if (plan && plan->request.kind().disablesPlugin()) // it may need no login
+        return RunScope::of(*plan, 0, *state, isRehearsal(cluster)).ok();
     return isRehearsal(cluster) || state->file->kubernetes ||
            std::ranges::any_of(state->targets, [](const TargetStatePtr &target) {
                return target->settings.isNode() && !target->settings.ssh.isEmpty();

@@ -70,8 +70,8 @@ public:
     /// Forgets a procedure that is over.
     void close(ClusterKey cluster);
 
-    /// Whether Rollcall may be able to run steps there.
-    bool mayRun(ClusterKey cluster) const;
+    /// Whether Rollcall may be able to run steps there, or those of this plan.
+    bool mayRun(ClusterKey cluster, const ProcedurePlan *plan = nullptr) const;
     /// The command that resumes the cluster's run in a terminal. Empty: no run is under way.
     QString resumeCommand(ClusterKey cluster) const;
     /// Begins no further step on any cluster, and prints those commands.

@@ -319,6 +319,7 @@ GuideReport report(const Rollout &rollout, const QDateTime &utc)
     GuideReport report{
         {Marks.at(static_cast<std::size_t>(outline.verdict)), outline.headline, guide_words::text(state.plan->title)}};
     std::ranges::transform(outline.sections, std::back_inserter(report.sections), sectionOf);
+    offerNextPlugin(report.sections.front(), state);
     if (const std::optional<DumpOffer> offer = dumpOfferOf(state))
         report.sections.insert(report.sections.begin() + 1,
                                {.id = u"dump"_s,

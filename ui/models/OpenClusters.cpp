@@ -50,6 +50,13 @@ std::unique_ptr<BundleSource> OpenClusters::bundleSource(ClusterKey) const
     return nullptr;
 }
 
+Job OpenClusters::post(ClusterKey, const QString &, const QString &, std::function<void(api::Answer &&)> done)
+{
+    Job job = Job::start(this);
+    job.replyTo(std::move(done)).send({.isSent = false});
+    return job;
+}
+
 Result<void> OpenClusters::setGoroutineThreshold(ClusterKey, int)
 {
     return Error{QStringLiteral("unsupported"),

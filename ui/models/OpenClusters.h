@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/procedure/ApiRequest.h"
 #include "history/samples/Series.h"
 #include "watch/Watch.h"
 
@@ -78,6 +79,8 @@ public:
     virtual void probeNow(ClusterKey key, TargetId target) = 0;
     /// See Watch::testNow().
     virtual void testNow(ClusterKey) {}
+    /// See Watch::post().
+    virtual Job post(ClusterKey, const QString &node, const QString &path, std::function<void(api::Answer &&)> done);
     /// See Watch::retryLogins().
     virtual void retryLogins(ClusterKey) {}
     virtual void setPaused(ClusterKey key, bool isPaused) = 0;

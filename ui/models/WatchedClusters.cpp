@@ -217,6 +217,12 @@ void WatchedClusters::testNow(ClusterKey key)
     entry(key).watch->testNow();
 }
 
+Job WatchedClusters::post(ClusterKey key, const QString &node, const QString &path,
+                          std::function<void(api::Answer &&)> done)
+{
+    return entry(key).watch->post(node, path, std::move(done));
+}
+
 void WatchedClusters::retryLogins(ClusterKey key)
 {
     entry(key).watch->retryLogins();

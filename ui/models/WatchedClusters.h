@@ -45,6 +45,8 @@ public:
     Result<void> agreeToOwnChange(const QString &path, const std::optional<ClusterFile> &before) override;
     void probeNow(ClusterKey key, TargetId target) override;
     void testNow(ClusterKey key) override;
+    Job post(ClusterKey key, const QString &node, const QString &path,
+             std::function<void(api::Answer &&)> done) override;
     void retryLogins(ClusterKey key) override;
     void setPaused(ClusterKey key, bool isPaused) override;
     Result<ClusterKey> open(const QString &path) override;

@@ -8,6 +8,7 @@
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanInput.h"
+#include "guide/plan/PluginSearch.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/wording/PlaceWording.h"
@@ -294,6 +295,12 @@ private:
         m_sheet.guide = {.page = u"guide"_s, .target = node, .search = procedure};
     }
 
+    void offerPluginSearch()
+    {
+        m_sheet.action = ProblemSheet::tr("Find the Plugin…");
+        m_sheet.guide = {.page = u"guide"_s, .search = u"disable-plugin"_s};
+    }
+
     void offerGuide()
     {
         const Finding &cause = m_problem.cause();
@@ -302,6 +309,8 @@ private:
             offerUpgrade();
         else if (isGuided && isRepairable(m_state, cause))
             offerOnNode(u"config-repair"_s, ProblemSheet::tr("Repair %1…"), ProblemSheet::tr("Repair…"));
+        else if (isGuided && !PluginSearch::hookOf(tellingDump(m_state, m_problem).second.firstPlace()).isEmpty())
+            offerPluginSearch();
         else if (advisesRestart())
             offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));
         else if (cause.targets.size() == 1 &&

@@ -3,6 +3,7 @@
 #include "guide/gates/Gate.h"
 
 #include "guide/gates/Judging.h"
+#include "guide/gates/PluginCalls.h"
 #include "guide/soak/Hold.h"
 #include "health/state/Databases.h"
 
@@ -22,7 +23,7 @@ struct Row
     GateKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 29> rows{{
+constexpr std::array<Row, 33> rows{{
     {GateKind::Stopped, "stopped"_L1},
     {GateKind::Restarted, "restarted"_L1},
     {GateKind::Healthy, "healthy"_L1},
@@ -52,10 +53,16 @@ constexpr std::array<Row, 29> rows{{
     {GateKind::NoWorse, "no-worse"_L1},
     {GateKind::SafeToStart, "safe-to-start"_L1},
     {GateKind::NoOpenTransactions, "no-open-transactions"_L1},
+    {GateKind::PluginOff, "plugin-off"_L1},
+    {GateKind::PluginOn, "plugin-on"_L1},
+    {GateKind::CallsCounted, "calls-counted"_L1},
+    {GateKind::CallsJudged, "calls-judged"_L1},
 }};
 
 GateResult judged(const gates::Judging &judging)
 {
+    static const PluginCalls uncounted;
+    const PluginCalls &calls = judging.context.calls ? *judging.context.calls : uncounted;
     switch (judging.gate.kind) {
     case GateKind::Stopped:
         return judging.state.file->kubernetes ? gates::ofWorkload(judging) : judging.eachNode(gates::stopped);
@@ -70,6 +77,13 @@ GateResult judged(const gates::Judging &judging)
         return gates::safeToStart(judging);
     case GateKind::NoOpenTransactions:
         return gates::noOpenTransactions(judging);
+    case GateKind::PluginOff:
+    case GateKind::PluginOn:
+        return judging.eachNode(gates::pluginSwitched);
+    case GateKind::CallsCounted:
+        return calls.counted(judging.gate);
+    case GateKind::CallsJudged:
+        return calls.judged(judging.gate, judging.state, judging.context.since.value_or(judging.state.at));
     case GateKind::Restarted:
         return judging.eachNode(gates::restarted);
     case GateKind::Healthy:
@@ -296,6 +310,12 @@ std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state,
         for (const TargetStatePtr &server : databasesOf(state))
             wanted.push_back({Kind::Health, server->id});
         break;
+    case GateKind::PluginOff:
+    case GateKind::PluginOn:
+        ofNodes(Kind::Plugins);
+        break;
+    case GateKind::CallsCounted:
+    case GateKind::CallsJudged:
     case GateKind::NoWorse:
     case GateKind::Confirmed:
     case GateKind::Proved:

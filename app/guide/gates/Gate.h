@@ -12,6 +12,8 @@
 
 namespace rollcall {
 
+class PluginCalls;
+
 namespace soak {
 class Comparison;
 }
@@ -49,6 +51,10 @@ enum class GateKind {
     NoWorse,            ///< than the unchanged nodes or the time before; see soak::Comparison
     SafeToStart,        ///< no node has reported a pending migration; see RestartRisk
     NoOpenTransactions, ///< none that a migration would wait for
+    PluginOff,          ///< they report the plugin `expected` as disabled
+    PluginOn,
+    CallsCounted, ///< see PluginCalls
+    CallsJudged,
 };
 inline constexpr QLatin1StringView SynchronousPrefix("synchronous: ");
 inline bool isOfDatabase(GateKind kind)
@@ -132,6 +138,7 @@ struct GateContext
     /// The only node that this computer reached through the proxy before the procedure; see gates::stickyNodeOf().
     QString stickyNode = {};
     const soak::Comparison *trial = nullptr;
+    const PluginCalls *calls = nullptr;
     QMap<QString, QString> wantedSettings = {}; ///< by key, the values that a change is to end with
     bool wantsNothingElse = false;              ///< they are all that changes
 };
@@ -171,6 +178,7 @@ struct WantedAnswer
         Membership,     ///< the member list
         Schema,         ///< the applied migrations
         Metrics,
+        Plugins,
         ProxyConnections, ///< `count` fresh connections through the proxy
     };
     Kind kind = Kind::Health;

@@ -61,6 +61,14 @@ const char *conditionName(const Gate &gate)
         return QT_TRANSLATE_NOOP("Wording", "No pending migration");
     case GateKind::NoOpenTransactions:
         return QT_TRANSLATE_NOOP("Wording", "No long transaction is open");
+    case GateKind::PluginOff:
+        return QT_TRANSLATE_NOOP("Wording", "Plugin disabled");
+    case GateKind::PluginOn:
+        return QT_TRANSLATE_NOOP("Wording", "Plugin enabled");
+    case GateKind::CallsCounted:
+        return QT_TRANSLATE_NOOP("Wording", "Goroutines counted");
+    case GateKind::CallsJudged:
+        return QT_TRANSLATE_NOOP("Wording", "Goroutines counted again");
     case GateKind::NoWorse:
         return QT_TRANSLATE_NOOP("Wording", "Not clearly worse");
     case GateKind::RolledOut:

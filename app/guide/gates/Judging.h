@@ -67,6 +67,7 @@ NodeResult goroutines(const Judging &judging, const TargetState &node);
 NodeResult drained(const Judging &judging, const TargetState &node);
 NodeResult clock(const Judging &judging, const TargetState &node);
 NodeResult configurationChanged(const Judging &judging, const TargetState &node);
+NodeResult pluginSwitched(const Judging &judging, const TargetState &node);
 NodeResult inCluster(const Judging &judging, const TargetState &node);
 NodeResult leftCluster(const Judging &judging, const TargetState &node);
 GateResult sameConfiguration(const Judging &judging);

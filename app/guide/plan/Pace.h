@@ -8,12 +8,14 @@
 
 namespace rollcall {
 
-/// How long the steps of an earlier procedure took.
+/// What an earlier procedure tells the next: how long its steps took, and what it has ruled out.
 struct PastTimes
 {
     QString cluster;                       ///< its name
     QStringList addresses;                 ///< of its nodes, since two clusters may have one name
     QMap<QString, Milliseconds> took = {}; ///< by paceKeyOf(), and under `AwayKey`
+    QString clearedPlugin = {};            ///< disabling it released no goroutines
+    QDateTime endedAt = {};                ///< of that test
     bool operator==(const PastTimes &) const = default;
 };
 

@@ -105,6 +105,10 @@ QString PlanReason::code() const
         return u"plan.installation_unread"_s;
     case Kind::NoRoot:
         return u"plan.no_root"_s;
+    case Kind::PluginLost:
+        return u"plan.plugin_lost"_s;
+    case Kind::NoVerdict:
+        return u"plan.no_verdict"_s;
     case Kind::LittleRoom:
         return u"plan.little_room"_s;
     case Kind::CannotCopy:

@@ -71,6 +71,8 @@ struct PlanReason
         CannotCopy, ///< this site's data; `obstacle` says why
         Extent,     ///< what a backup, a restore or a database's upgrade covers
         NoRoot,     ///< sudo is refused, or does not reach the Docker engine
+        PluginLost,
+        NoVerdict, ///< on the plugin; `obstacle` says why
     };
     /// Ascending.
     enum class Weight {
@@ -90,7 +92,8 @@ struct PlanReason
     /// Whether this remark has to be read before anything else.
     bool isAnnouncement() const
     {
-        return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair || kind == Kind::Extent;
+        return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair || kind == Kind::Extent ||
+               kind == Kind::PluginLost || kind == Kind::NoVerdict;
     }
     bool operator==(const PlanReason &) const = default;
 };

@@ -342,6 +342,17 @@ const char *sentenceOf(const PlanReason &reason)
                                                   "{setting}. All users are cut off until the first node is back.")
                    : QT_TRANSLATE_NOOP("Wording",
                                        "There will be downtime: for a part of this procedure, all users are cut off.");
+    case Kind::PluginLost:
+        return QT_TRANSLATE_NOOP("Wording", "Until it is enabled again, users lose the commands, bots and buttons of "
+                                            "{plugin}. If it filters posts, they pass unchecked, including those that "
+                                            "it holds now. Its settings and data stay.");
+    case Kind::NoVerdict:
+        return reason.values.value(u"obstacle"_s) == u"restart"
+                   ? QT_TRANSLATE_NOOP("Wording", "A restart ends every goroutine, so this will not show whether "
+                                                  "{plugin} holds them. With local mode or an administrator's token, "
+                                                  "a reload is enough.")
+                   : QT_TRANSLATE_NOOP("Wording", "Rollcall has not read any node's goroutines, so it may not be able "
+                                                  "to tell whether {plugin} holds any.");
     case Kind::AppsReload:
         return QT_TRANSLATE_NOOP("Wording",
                                  "Clients see {settings}, so users' apps may reload until all nodes have the change.");

@@ -15,6 +15,7 @@
 #include "guide/plan/Failover.h"
 #include "guide/plan/Maintaining.h"
 #include "guide/plan/PlanTrial.h"
+#include "guide/plan/PluginSearch.h"
 #include "guide/plan/StagedUpgrade.h"
 #include "guide/plan/TrialWording.h"
 #include "guide/plan/WorkloadValues.h"
@@ -398,6 +399,11 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     Result<void> safe = refusePendingMigration(made.plan, state);
     if (safe && choices.kind().copiesData() && rules.hasSteps(choices.procedure) && !state.file->kubernetes)
         safe = DataPlan(state, request.answers, input.facts).complete(made, choices.to, wording);
+    if (safe && choices.kind().disablesPlugin() && rules.hasSteps(choices.procedure) && !state.file->kubernetes) {
+        made.plugins =
+            std::make_shared<const PluginSearch>(PluginSearch::of(state, request.hook, request.changes, request.times));
+        safe = made.plugins->complete(made.stage, made.plan, state);
+    }
     if ((choices.kind().isUpgrade() || choices.kind().change == ProcedureKind::Change::Members) &&
         rules.hasSteps(u"backup"_s))
         DataPlan(state, request.answers, input.facts).addBackupValues(made.stage);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "audit/HostAnswers.h"
+#include "diagnosis/HistoryEvent.h"
 #include "guide/plan/Pace.h"
 #include "guide/plan/Plan.h"
 #include "guide/plan/PlanQuestions.h"
@@ -19,6 +20,7 @@ namespace rollcall {
 
 class KeptList;
 struct CleanUp;
+struct PluginSearch;
 
 /// A product's upgrade rules and procedures. It may lack either.
 struct GuideRules
@@ -47,6 +49,8 @@ struct GuideRequest
     std::vector<PastTimes> times = {};             ///< latest first
     std::shared_ptr<const KeptList> kept = {};     ///< for a clean-up; null: no host was read
     std::vector<ProcedureRequest> unfinished = {}; ///< of this cluster's open journals, for a clean-up
+    std::vector<HistoryEvent> changes = {};        ///< oldest first; for the search for a plugin
+    QString hook = {};                             ///< see PluginSearch::of()
 };
 
 /// Everything that is known before a procedure starts.
@@ -65,9 +69,10 @@ struct Preparation
     Plan::Decision decision = Plan::Decision::Go; ///< of the plan and the checks together
     /// The steps of the first stage, even if the decision is to refuse. Never null.
     std::shared_ptr<const Result<ProcedurePlan>> steps;
-    std::shared_ptr<const ClusterFile> file; ///< that the steps were made for
-    ProcedureRequest stage;                  ///< that the steps were made from
-    std::shared_ptr<const CleanUp> cleanUp;  ///< null for other procedures
+    std::shared_ptr<const ClusterFile> file;     ///< that the steps were made for
+    ProcedureRequest stage;                      ///< that the steps were made from
+    std::shared_ptr<const CleanUp> cleanUp;      ///< null for other procedures
+    std::shared_ptr<const PluginSearch> plugins; ///< likewise
 };
 
 /// The lowest version that any node runs. Absent if no node reports one.

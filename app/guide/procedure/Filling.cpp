@@ -5,13 +5,13 @@
 #include "cluster/Operations.h"
 #include "cluster/Pods.h"
 #include "cluster/Roles.h"
+#include "guide/procedure/ApiRequest.h"
 #include "guide/procedure/FirstStart.h"
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/ScriptFiles.h"
 #include "guide/procedure/Templates.h"
 #include "guide/procedure/WantedSettings.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 #include <set>
 
@@ -82,26 +82,7 @@ private:
             return nodes.error();
         m_nodes = std::move(nodes).value();
         m_values.emplace(m_book, m_file, m_request, m_nodes);
-        return checkNeeds();
-    }
-
-    Result<void> checkNeeds() const
-    {
-        static const QRegularExpression Form(u"\\A[A-Za-z0-9][A-Za-z0-9.+~_-]{0,63}\\z"_s);
-        for (const QString &need : m_procedure.needs) {
-            if (need == "stamp"_L1)
-                return m_values->checkDataValues();
-            const bool isThere = need == "from"_L1   ? Form.match(m_request.from).hasMatch()
-                                 : need == "to"_L1   ? Form.match(m_request.to).hasMatch()
-                                 : need == "keys"_L1 ? !m_request.keys.isEmpty()
-                                                     : !m_request.node.isEmpty();
-            if (!isThere)
-                return refusal("procedure.value", need == "keys"_L1   ? u"which settings change has to be said"_s
-                                                  : need == "node"_L1 ? u"which node it is about has to be said"_s
-                                                                      : u"a version is missing or is none"_s);
-        }
-        // A rollback does not run the command, and must stay possible whatever its journal holds.
-        return m_request.undo.isEmpty() ? checkOwnCommand(m_request.values.value(u"command"_s)) : Result<void>();
+        return m_values->check(m_procedure.needs);
     }
 
     void addSteps(const Part &part, const QStringList &nodes)
@@ -454,9 +435,9 @@ private:
 
     static bool isOfNode(const Operations::Line &line)
     {
-        return line.on == "node"_L1 || std::ranges::any_of(placeholdersIn(line.run), [](const QString &name) {
-                   return nodePlaceholders().contains(name);
-               });
+        return line.on == "node"_L1 || line.on == "api"_L1 ||
+               std::ranges::any_of(placeholdersIn(line.run),
+                                   [](const QString &name) { return nodePlaceholders().contains(name); });
     }
 
     std::vector<ProcedureCommand> commands(const std::vector<CommandTemplate> &from, const QStringList &nodes)
@@ -487,6 +468,8 @@ private:
     {
         if (on == "node"_L1)
             return node;
+        if (on == "api"_L1)
+            return api::hostOf(node);
         if (on == "source"_L1)
             return m_values->sourceFor(node);
         if (on.endsWith("Primary"_L1))

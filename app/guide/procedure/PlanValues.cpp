@@ -221,6 +221,29 @@ QString PlanValues::withSnippets(QString command, const QString &node, int depth
     return command;
 }
 
+Result<void> PlanValues::check(const QStringList &needs) const
+{
+    static const QRegularExpression Version(u"\\A[A-Za-z0-9][A-Za-z0-9.+~_-]{0,63}\\z"_s);
+    // It becomes part of a path in the API, and anybody can write a journal.
+    static const QRegularExpression Plugin(uR"(\A[A-Za-z0-9_][A-Za-z0-9._-]{0,189}\z)"_s);
+    const auto lack = [](const QString &message) { return Error{u"procedure.value"_s, message}; };
+    for (const QString &need : needs) {
+        if (need == "stamp"_L1)
+            return checkDataValues();
+        if ((need == "from"_L1 && !m_request.from.contains(Version)) ||
+            (need == "to"_L1 && !m_request.to.contains(Version)))
+            return lack(u"a version is missing or is none"_s);
+        if (need == "keys"_L1 && m_request.keys.isEmpty())
+            return lack(u"which settings change has to be said"_s);
+        if (need == "node"_L1 && m_request.node.isEmpty())
+            return lack(u"which node it is about has to be said"_s);
+        if (need == "plugin"_L1 && !m_request.values.value(need).contains(Plugin))
+            return lack(u"\"%1\" is not the id of a plugin"_s.arg(plainText(m_request.values.value(need), 100)));
+    }
+    // A rollback does not run the command, and must stay possible whatever its journal holds.
+    return m_request.undo.isEmpty() ? checkOwnCommand(m_request.values.value(u"command"_s)) : Result<void>();
+}
+
 Result<void> PlanValues::checkDataValues() const
 {
     struct Rule

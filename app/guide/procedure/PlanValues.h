@@ -31,6 +31,8 @@ public:
     QString withSnippets(QString command, const QString &node, int depth = 0) const;
     /// `procedure.value` unless the values of a backup, a restore or a database's upgrade are safe within SQL and sed.
     Result<void> checkDataValues() const;
+    /// Whether the request has all that a procedure `needs`.
+    Result<void> check(const QStringList &needs) const;
     /// Fills in the script that merges two configurations, and its lists of settings. They are too long for one value.
     QString withMerge(QString command, const QString &node) const;
     /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.

@@ -32,11 +32,11 @@ const std::vector<ProcedureKind> &ProcedureKind::all()
         for (const QJsonValue row : procedures::genericBook().value(u"kinds").toArray()) {
             rows.push_back(
                 {row[u"id"].toString(),
-                 kindWord<Subject>(row[u"subject"], u"node node-or-all new-node database keys backup items"_s),
+                 kindWord<Subject>(row[u"subject"], u"node node-or-all new-node database keys backup items plugin"_s),
                  kindWord<Change>(
                      row[u"changes"],
-                     u"nothing version settings copy members logging primary host backups data database kept serving"_s),
-                 row[u"needsPeer"].toBool(), row[u"strategies"].toBool(), row[u"pods"].toBool()});
+                     u"nothing version settings copy members logging primary host backups data database kept serving plugin"_s),
+                 row[u"needsPeer"].toBool(), row[u"strategies"].toVariant().toStringList(), row[u"pods"].toBool()});
         }
         return rows;
     }();

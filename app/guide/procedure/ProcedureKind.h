@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include <QStringList>
 #include <vector>
 
 namespace rollcall {
@@ -11,7 +11,7 @@ namespace rollcall {
 struct ProcedureKind
 {
     /// What the user names after it.
-    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys, Backup, KeptItems };
+    enum class Subject { None, Node, NodeOrAll, NewNode, Database, Keys, Backup, KeptItems, Plugin };
     /// `Copy` gives one node the settings of another; `Host` is whatever the user's own command does; `Backups` adds
     /// one, `Data` restores one, `Database` is its major version, and `Kept` deletes what procedures have kept.
     enum class Change {
@@ -28,14 +28,15 @@ struct ProcedureKind
         Data,
         Database,
         Kept,
-        Serving ///< whether the proxy sends users to a node
+        Serving, ///< whether the proxy sends users to a node
+        Plugin
     };
 
     QString id = {};
     Subject subject = Subject::None;
     Change change = Change::Unknown;
     bool needsPeer = false;
-    bool hasStrategies = false; ///< the user may choose between one at a time and all but one
+    QStringList strategies = {}; ///< that the command line offers
     bool isForPods = false;
 
     bool isUpgrade() const { return change == Change::Version; }
@@ -49,6 +50,7 @@ struct ProcedureKind
     bool isRestore() const { return change == Change::Data; }
     bool isDatabaseUpgrade() const { return change == Change::Database; }
     bool isCleanUp() const { return change == Change::Kept; }
+    bool disablesPlugin() const { return change == Change::Plugin; }
     bool copiesData() const { return isBackup() || isRestore() || isDatabaseUpgrade(); }
     bool addsNode() const { return subject == Subject::NewNode; }
     bool needsName() const { return subject == Subject::Node || subject == Subject::Database || addsNode(); }

@@ -88,13 +88,25 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         // Its configuration is in files; a database reaches every server by itself.
         Row{"set-config"_L1, "change {node} {key}"_L1},
         Row{"set-config"_L1, "reload {node}"_L1},
+        Row{"disable-plugin"_L1, "set {node} {plugin} false"_L1},
+        Row{"disable-plugin"_L1, "reload {node}"_L1},
+        Row{"undo-disable-plugin"_L1, "set {node} {plugin} true"_L1},
+        Row{"undo-disable-plugin"_L1, "reload {node}"_L1},
+        Row{"disable-in-file"_L1, "set {node} {plugin} false"_L1},
+        Row{"undo-disable-in-file"_L1, "set {node} {plugin} true"_L1},
+        Row{"reload-plugins"_L1, "reload {node}"_L1},
+        Row{"undo-reload-plugins"_L1, "set {node} {plugin} true"_L1},
+        Row{"undo-reload-plugins"_L1, "reload {node}"_L1},
     };
     const bool repairs = plan.kind().isRepair() && step.name() == "apply-config"_L1;
     // A package does it all in one step, and a restore takes every node back.
     const bool installs = step.isByHand && step.isMixed && !step.commands.empty() &&
                           std::ranges::count(step.exit, GateKind::Version, &Gate::kind) > 0;
     const bool isOwnUpgrade = step.name().endsWith("own-work"_L1) && !plan.to.isEmpty();
-    const QString name = repairs ? u"repair"_s : installs || isOwnUpgrade ? u"package"_s : step.name();
+    const QString name = repairs                    ? u"repair"_s
+                         : installs || isOwnUpgrade ? u"package"_s
+                                                    : step.name().replace("in-console"_L1, "plugin"_L1);
+    const QString plugin = u"PluginSettings.PluginStates.%1.Enable"_s.arg(plan.request.values.value(u"plugin"_s));
     const QString version = plan.request.values.value(plan.isRollback() ? u"pgFrom"_s : u"pgTo"_s,
                                                       isOwnUpgrade && plan.isRollback() ? plan.request.from : plan.to);
     const QStringList nodes = step.nodes.isEmpty() || (installs && plan.isRollback()) ? plan.nodes : step.nodes;
@@ -103,7 +115,7 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
     for (const Row &row : Rows) {
         if (row.step != name)
             continue;
-        const QString command = QString(row.command).replace("{to}"_L1, version);
+        const QString command = QString(row.command).replace("{to}"_L1, version).replace("{plugin}"_L1, plugin);
         const QStringList keys = command.contains("{key}"_L1) ? plan.keys : QStringList{QString()};
         for (const QString &node : command.contains("{node}"_L1) ? nodes : QStringList{QString()}) {
             for (const QString &key : keys) {

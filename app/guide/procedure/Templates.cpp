@@ -270,9 +270,9 @@ private:
     void readShell(Object &object, CommandTemplate &command)
     {
         command.on = object.text("on", true);
-        if (!QStringList{u"node"_s, u"source"_s, u"proxy"_s, u"database"_s, u"oldPrimary"_s, u"newPrimary"_s, u"here"_s}
-                 .contains(command.on))
-            object.fault("on", u"expected node, source, proxy, database, oldPrimary, newPrimary or here"_s);
+        static const QStringList Places = u"node source proxy database oldPrimary newPrimary here api"_s.split(u' ');
+        if (!Places.contains(command.on))
+            object.fault("on", u"expected one of "_s + Places.join(u", "_s));
         command.script = object.text("script");
         if (command.script.isEmpty())
             command.run = templateText(object, "run", true);
@@ -414,7 +414,7 @@ private:
                 each.fault("strategy", u"there is one like this before"_s);
             procedure.site = each.text("site");
             procedure.title = templateText(each, "title", true);
-            procedure.needs = each.texts("needs", {u"from"_s, u"to"_s, u"node"_s, u"keys"_s, u"stamp"_s});
+            procedure.needs = each.texts("needs", {u"from"_s, u"to"_s, u"node"_s, u"keys"_s, u"stamp"_s, u"plugin"_s});
             if (each.has("nodes"))
                 procedure.leastNodes = each.value("nodes").toInt();
             if (procedure.leastNodes < 1)

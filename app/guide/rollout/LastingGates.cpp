@@ -41,6 +41,10 @@ bool isLasting(GateKind kind)
     case GateKind::NoWorse:
     case GateKind::SafeToStart:
     case GateKind::NoOpenTransactions:
+    case GateKind::PluginOff:
+    case GateKind::PluginOn:
+    case GateKind::CallsCounted:
+    case GateKind::CallsJudged:
     case GateKind::Confirmed:
     case GateKind::Proved:
         return false;

@@ -4,6 +4,7 @@
 
 #include "base/JournalEnding.h"
 #include "guide/rollout/Journal.h"
+#include "guide/rollout/PluginTest.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/Hold.h"
@@ -54,6 +55,11 @@ PastTimes pastTimesOf(const RolloutState &state)
 {
     const ProcedurePlan &plan = *state.plan;
     PastTimes times{plan.cluster, addressesOf(plan)};
+    if (const std::optional<PluginTest> test = PluginTest::of(state);
+        test && test->hasCleared() && !plan.isRollback()) {
+        times.clearedPlugin = test->plugin;
+        times.endedAt = state.endedAt;
+    }
     // The first node's time includes the migrations, and a person may have been away at any step.
     const auto note = [&times](const QString &key, const QDateTime &from, const QDateTime &to) {
         if (const Milliseconds took(from.msecsTo(to)); !key.isEmpty() && to.isValid() && took >= Milliseconds(0))

@@ -4,6 +4,7 @@
 
 #include "document/ReportWriter.h"
 #include "guide/gates/GateWording.h"
+#include "guide/rollout/PluginTest.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/RunProofs.h"
@@ -29,7 +30,8 @@ public:
     {
         ReportOutline outline;
         std::vector<Section> &all = outline.sections;
-        all = {listed(u"experience"_s, QT_TRANSLATE_NOOP("Wording", "What users experienced"), experienceOf(m_state))};
+        all = {pluginTest(),
+               listed(u"experience"_s, QT_TRANSLATE_NOOP("Wording", "What users experienced"), experienceOf(m_state))};
         if (m_state.phase == RolloutPhase::Completed)
             all.push_back(due());
         if (m_options.current && m_state.phase == RolloutPhase::Aborted)
@@ -92,6 +94,9 @@ private:
                                                       : QT_TRANSLATE_NOOP("Wording", "Aborted at {time}: {why}"))};
         if (!m_state.overrides.empty())
             return {Overridden, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}, with overridden conditions."))};
+        if (m_test && !m_state.plan->isRollback())
+            return {m_test->outcome == PluginCalls::Outcome::Released ? Held : Unproven,
+                    m_test->headline().in(m_language)};
         if (!uncheckedOf(m_state).empty())
             return {Unproven,
                     say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Some conditions could not be checked."))};
@@ -99,6 +104,16 @@ private:
             return {Unproven,
                     say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. At least one comparison was inconclusive."))};
         return {Held, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Every condition held."))};
+    }
+
+    Section pluginTest() const
+    {
+        Section section{u"plugin"_s, m_phrases.text({QT_TRANSLATE_NOOP("Wording", "What the test showed")})};
+        if (m_test)
+            section.lines.push_back({{m_test->evidence.in(m_language)}});
+        if (m_test && !m_state.plan->isRollback())
+            section.lines.push_back({{m_test->advice().in(m_language)}});
+        return section;
     }
 
     Section due() const
@@ -186,6 +201,7 @@ private:
     const ReportOutline::Options &m_options;
     const Wording::Language &m_language;
     Phrases m_phrases;
+    std::optional<PluginTest> m_test = PluginTest::of(m_state);
 };
 
 } // namespace

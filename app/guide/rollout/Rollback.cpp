@@ -10,6 +10,7 @@
 #include "guide/rollout/HostLock.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
+#include "guide/rollout/PluginTest.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/Statements.h"
 #include "guide/soak/Hold.h"
@@ -232,6 +233,8 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
         if (const QString dump = dumpOf(state); !dump.isEmpty())
             request.values.insert(DumpKey, dump);
+        if (const std::optional<PluginTest> test = PluginTest::of(state))
+            test->keepIn(request);
         if (!lossesIn(state, cluster).empty())
             request.values.insert(u"hasLosses"_s, u"yes"_s);
         if (state.step < state.times.size() && state.times[state.step].begunAt.isValid())

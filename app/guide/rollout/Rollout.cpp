@@ -225,6 +225,7 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
     context.before = &m_state.before;
     context.stopped = &stopped;
     context.trial = trial();
+    context.calls = &m_calls;
     context.wantedSettings = wantedsettings::of(m_state.plan->request);
     context.wantsNothingElse = context.wantedSettings.size() == m_state.plan->request.keys.size();
     context.requests = &m_requests;

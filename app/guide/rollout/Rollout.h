@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
+#include "guide/gates/PluginCalls.h"
 #include "guide/rollout/Journal.h"
 #include "guide/rollout/RolloutState.h"
 
@@ -113,6 +114,8 @@ public:
     const ClusterStatePtr &cluster() const { return m_cluster; }
     /// Null unless the current step compares new with old.
     const soak::Comparison *trial() const { return m_trial.get(); }
+    /// Whoever reads the stacks tells them here, before the next observe().
+    PluginCalls &pluginCalls() { return m_calls; }
     const Impact &impact() const { return m_meter.impact(); }
     /// Set while requests through the proxy fail.
     const std::optional<Outage> &outage() const { return m_meter.outage(); }
@@ -187,6 +190,7 @@ private:
     std::map<QString, TimePoint> m_seenStopped; ///< by node, the last time
     QString m_trouble;
     ImpactMeter m_meter;
+    PluginCalls m_calls;
     std::unique_ptr<soak::Comparison> m_trial;
     ClusterStatePtr m_beforeUsers; ///< when the last step began, if that sends users to its nodes
 };

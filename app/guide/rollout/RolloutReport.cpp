@@ -4,6 +4,7 @@
 
 #include "document/HtmlWriter.h"
 #include "guide/gates/GateWording.h"
+#include "guide/procedure/ApiRequest.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/HostLock.h"
 #include "guide/rollout/ReportOutline.h"
@@ -140,6 +141,26 @@ QJsonArray runsJson(const RolloutState &state, const ProcedureStep &step)
         runs.append(object);
     }
     return runs;
+}
+
+/// A request to a node's API has the answer's status in place of an exit status.
+const char *outcomeOfRequest(const CommandRun &run)
+{
+    if (run.status == RunStatus::NotStarted)
+        return QT_TRANSLATE_NOOP("Wording", "The request did not reach {node}.");
+    if (run.status == RunStatus::Running)
+        return QT_TRANSLATE_NOOP("Wording", "{node} has not answered the request yet.");
+    if (run.status != RunStatus::Exited)
+        return QT_TRANSLATE_NOOP("Wording", "No answer from {node} was seen. The request may still have taken effect.");
+    if (run.hasSucceeded())
+        return QT_TRANSLATE_NOOP("Wording", "{node} accepted the request.");
+    if (run.exitStatus == 401 || run.exitStatus == 403)
+        return QT_TRANSLATE_NOOP("Wording", "{node} does not let Rollcall's token do this. Do it in the System "
+                                            "Console; Rollcall sees when it is done.");
+    if (run.output.contains("app.plugin.config.app_error"_L1))
+        return QT_TRANSLATE_NOOP("Wording", "{node} could not save its configuration. In a cluster, the file is "
+                                            "read-only by default. Abort, and plan it again with the strategy “file”.");
+    return QT_TRANSLATE_NOOP("Wording", "{node} refused the request with status {status}.");
 }
 
 /// The page, piece by piece.
@@ -385,6 +406,8 @@ GuideText outcomeText(const CommandRun &run)
 {
     static const QRegularExpression FullDisk(
         u"No space left on device|Disk quota exceeded|The disk of .* is too full"_s);
+    if (const QString node = api::nodeOf(run.login); !node.isEmpty())
+        return guideText(outcomeOfRequest(run), {{u"node"_s, node}, {u"status"_s, QString::number(run.exitStatus)}});
     if (auto refusal = run.hasSucceeded() ? std::nullopt : hostLock::refusalIn(run.output, run.login))
         return *std::move(refusal);
     const char *text = [&run] {

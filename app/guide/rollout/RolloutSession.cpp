@@ -66,7 +66,7 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
     : m_cluster(std::move(cluster)),
       m_clock(clock),
       m_rollout(std::move(rollout)),
-      m_runner(*m_rollout, clock),
+      m_runner(*m_rollout, clock, m_cluster.post),
       m_judging(clock.makeTimer([this] {
           if (!m_rollout->state().isOver())
               observe();
@@ -212,6 +212,7 @@ void RolloutSession::follow()
         unlock();
     } else {
         probeEarly();
+        countPluginCalls();
     }
     Q_EMIT changed();
 }
@@ -301,6 +302,27 @@ void RolloutSession::probeEarly()
         m_probed.insert_or_assign(wanted.target, now);
         m_cluster.probeNow(wanted.target);
     }
+}
+
+void RolloutSession::countPluginCalls()
+{
+    const std::vector<ProcedureStep> &steps = m_rollout->state().plan->steps;
+    const auto test = std::ranges::find(steps.back().exit, GateKind::CallsJudged, &Gate::kind);
+    if (test == steps.back().exit.end() || m_counting.isRunning() || m_clock.now() < m_countedAt + BetweenProbes)
+        return;
+    const QStringList nodes = m_rollout->pluginCalls().worthReading(test->nodes);
+    if (nodes.isEmpty() || !m_cluster.readStacks)
+        return;
+    m_countedAt = m_clock.now();
+    m_counting = m_cluster.readStacks(nodes, [this, plugin = test->expected](std::map<QString, StackDump> &&dumps) {
+        const ClusterStatePtr state = m_cluster.state();
+        for (const TargetStatePtr &node : state->targets) {
+            if (const auto dump = dumps.find(node->settings.name); dump != dumps.end())
+                m_rollout->pluginCalls().take(*node, dump->second, plugin, m_clock.now());
+        }
+        m_judging->startAt(m_clock.now() + BetweenProbes);
+        observe();
+    });
 }
 
 } // namespace rollcall

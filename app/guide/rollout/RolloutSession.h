@@ -38,6 +38,10 @@ public:
         std::function<QString(const QString &)> withoutSecrets;
         Rehearse rehearse = {};                ///< for a run that is a rehearsal
         std::function<void()> testNow = [] {}; ///< has the canary post on every node
+        api::Post post = {};
+        /// The nodes' goroutines; a dump without groups could not be read. `done` runs from the event loop.
+        std::function<Job(const QStringList &nodes, std::function<void(std::map<QString, StackDump> &&)> done)>
+            readStacks = {};
     };
     struct Options
     {
@@ -108,6 +112,7 @@ private:
     /// Writes new dumps, and what could not be written before.
     void storePending(const ClusterState &state);
     void probeEarly();
+    void countPluginCalls();
 
     Cluster m_cluster;
     Clock &m_clock;
@@ -129,6 +134,8 @@ private:
     Options m_options;
     std::map<TargetId, TimePoint> m_probed;
     std::optional<TimePoint> m_testedAt;
+    Job m_counting;
+    TimePoint m_countedAt = TimePoint::min();
 };
 
 } // namespace rollcall

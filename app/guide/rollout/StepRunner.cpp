@@ -26,7 +26,7 @@ constexpr qsizetype TailLength = 8000;
 
 bool takesLock(const RemoteCommand &command)
 {
-    return command.login != RemoteCommand::Here && hostLock::isNeededBy(command.shell);
+    return runsOverSsh(command) && hostLock::isNeededBy(command.shell);
 }
 
 /// They respect a lock but take none, because Rollcall could not remove it without the password.
@@ -35,6 +35,8 @@ bool handToTerminal(const RolloutState &state, const Commands &commands)
 {
     std::vector<TerminalCommand> remote;
     for (const StepOffer::Command &each : commands) {
+        if (!api::nodeOf(each.remote.login).isEmpty())
+            continue; // Rollcall offers these again
         remote.push_back({each.remote, each.remote.shell});
         if (takesLock(each.remote))
             remote.back().remote.shell = hostLock::checked(state, {each.host, each.remote.shell});
@@ -51,6 +53,8 @@ QString loginOf(const QString &host, const ClusterFile &file)
             return server.ssh;
     }
     const auto node = std::ranges::find(file.nodes, host, &Node::name);
+    if (node == file.nodes.end() && std::ranges::contains(file.nodes, api::nodeOf(host), &Node::name))
+        return host;
     if (node == file.nodes.end())
         return host == "proxy"_L1 ? file.ssh.proxy : host == "database"_L1 ? file.ssh.database : QString();
     if (host == "proxy"_L1 || host == "database"_L1)
@@ -59,6 +63,11 @@ QString loginOf(const QString &host, const ClusterFile &file)
 }
 
 } // namespace
+
+bool runsOverSsh(const RemoteCommand &command)
+{
+    return command.login != RemoteCommand::Here && api::nodeOf(command.login).isEmpty();
+}
 
 StepOffer wholeOfferOf(const ProcedureStep &step, const ClusterFile &file)
 {
@@ -86,11 +95,16 @@ bool asksForPassword(const QString &output)
 
 bool StepOffer::needsSsh() const
 {
-    return std::ranges::any_of(commands, [](const Command &each) { return each.remote.login != RemoteCommand::Here; });
+    return std::ranges::any_of(commands, runsOverSsh, &Command::remote);
 }
 
-StepRunner::StepRunner(Rollout &rollout, Clock &clock, QObject *parent)
-    : QObject(parent), m_rollout(rollout), m_clock(clock)
+bool StepOffer::needsApi() const
+{
+    return std::ranges::any_of(commands, [](const Command &each) { return !api::nodeOf(each.remote.login).isEmpty(); });
+}
+
+StepRunner::StepRunner(Rollout &rollout, Clock &clock, api::Post post, QObject *parent)
+    : QObject(parent), m_rollout(rollout), m_clock(clock), m_post(std::move(post))
 {}
 
 void StepRunner::observe(const ClusterState &cluster)
@@ -99,10 +113,12 @@ void StepRunner::observe(const ClusterState &cluster)
         return; // the secrets to hide may not be known yet
     m_file = cluster.file;
     const CommandRun *open = m_rollout.state().openRun();
-    if (open && !m_remote && !m_rollout.state().isOver() && trouble().isEmpty()) {
-        attach({open->login, m_file->jumpHost});
-        m_remote->follow();
-    }
+    if (!open || isFollowing() || m_rollout.state().isOver() || !trouble().isEmpty())
+        return;
+    if (!api::nodeOf(open->login).isEmpty()) // its answer went to an earlier process
+        return end(RunStatus::Killed, 0);
+    attach({open->login, m_file->jumpHost});
+    m_remote->follow();
 }
 
 QString StepRunner::trouble() const
@@ -167,7 +183,7 @@ Result<void> StepRunner::runInTerminal(const StepOffer &consented) const
 {
     if (Result<void> current = check(consented); !current)
         return current;
-    if (handToTerminal(m_rollout.state(), consented.commands))
+    if (!consented.needsApi() && handToTerminal(m_rollout.state(), consented.commands))
         return {};
     return Error{u"rollout.no_terminal"_s,
                  tr("No terminal was found. Set the variable TERMINAL, or copy the commands.")};
@@ -184,7 +200,9 @@ Result<void> StepRunner::startNext()
                                                  .command = next.index,
                                                  .login = next.remote.login,
                                                  .lockedHost = locks ? next.host : QString()});
-    if (recorded) {
+    if (recorded && !api::nodeOf(next.remote.login).isEmpty()) {
+        send(next.remote);
+    } else if (recorded) {
         attach(next.remote);
         m_remote->start({}); // killing it would leave its work half done
     }
@@ -209,6 +227,19 @@ void StepRunner::attach(const RemoteCommand &command)
     });
 }
 
+void StepRunner::send(const RemoteCommand &request)
+{
+    const QString path = request.shell.sliced(api::Method.size());
+    m_request = m_post(api::nodeOf(request.login), path, [this](api::Answer &&answer) {
+        const QString said = answer.status == 0 ? answer.detail : u"HTTP %1 %2"_s.arg(answer.status).arg(answer.detail);
+        m_unsaved = Wording::plain(m_rollout.withoutKnownSecrets(said.trimmed()), 1000) + u'\n';
+        if (answer.status == 0)
+            end(answer.isSent ? RunStatus::Killed : RunStatus::NotStarted, 0);
+        else
+            end(RunStatus::Exited, answer.status == 200 ? 0 : answer.status);
+    });
+}
+
 void StepRunner::takeOutput(const QString &lines)
 {
     if (lines.isEmpty())
@@ -229,6 +260,8 @@ void StepRunner::cancel()
     m_queue.clear();
     if (m_remote)
         m_remote->cancel();
+    else if (m_request.isRunning())
+        end(RunStatus::Killed, 0);
     Q_EMIT changed();
 }
 
@@ -251,6 +284,7 @@ void StepRunner::abandon()
 
 void StepRunner::end(RunStatus status, int exitStatus)
 {
+    m_request = {};
     CommandRun run = *m_rollout.state().openRun();
     // Whatever the exit status: a pipeline hides the failure of its first part.
     const bool needsPassword = status == RunStatus::Exited && asksForPassword(run.output + m_unsaved);

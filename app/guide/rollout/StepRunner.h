@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/procedure/ApiRequest.h"
 #include "guide/rollout/OutputFilter.h"
 #include "guide/rollout/Rollout.h"
 
@@ -29,17 +30,20 @@ struct StepOffer
     bool isRepeat = false;                     ///< all of them have succeeded before
     std::size_t earlierRuns = 0;               ///< so that one consent cannot be used twice
 
-    /// Whether any of the commands goes to another host; kubectl's do not.
     bool needsSsh() const;
+    /// Whether any of the commands is a request to a node's API, which no terminal can run.
+    bool needsApi() const;
     bool operator==(const StepOffer &) const = default;
 };
 
+/// As opposed to on this computer, or through a node's API.
+bool runsOverSsh(const RemoteCommand &command);
 /// All commands of a step, with the logins that the cluster file has for their hosts.
 StepOffer wholeOfferOf(const ProcedureStep &step, const ClusterFile &file);
 /// Whether ssh, sudo or psql printed that it needs one.
 bool asksForPassword(const QString &output);
 
-/// Runs the commands of one step over ssh, in order, up to the first that does not succeed. Each is in the journal
+/// Runs the commands of one step, in order, up to the first that does not succeed. Each is in the journal
 /// before it is sent. It never runs anything of another step, and a consent does not outlive this object.
 class StepRunner final : public QObject
 {
@@ -47,7 +51,7 @@ class StepRunner final : public QObject
 
 public:
     /// Both must outlive this object.
-    StepRunner(Rollout &rollout, Clock &clock, QObject *parent = nullptr);
+    StepRunner(Rollout &rollout, Clock &clock, api::Post post = {}, QObject *parent = nullptr);
 
     /// Call with each state of the watch. Picks up a command that an earlier process left running.
     void observe(const ClusterState &cluster);
@@ -67,7 +71,7 @@ public:
     /// Ends a command at once if it still waits for its login, and so cannot have run.
     void dropUnsent();
     /// Whether it is connected to the running command, or trying to.
-    bool isFollowing() const { return m_remote != nullptr; }
+    bool isFollowing() const { return m_remote != nullptr || m_request.isRunning(); }
     /// Gives up on a command whose host does not come back.
     void abandon();
 
@@ -85,15 +89,18 @@ private:
     Result<void> check(const StepOffer &consented) const;
     Result<void> startNext();
     void attach(const RemoteCommand &command);
+    void send(const RemoteCommand &request);
     void takeOutput(const QString &lines);
     void end(RunStatus status, int exitStatus);
 
     Rollout &m_rollout;
     Clock &m_clock;
+    api::Post m_post;
     std::shared_ptr<const ClusterFile> m_file;
     std::deque<StepOffer::Command> m_queue; ///< consented and not done; the first is running
     bool m_isAttended = true;
     RemoteRun *m_remote = nullptr;
+    Job m_request;
     std::optional<OutputFilter> m_filter;
     QString m_unsaved;
 };

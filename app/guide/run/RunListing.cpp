@@ -72,6 +72,11 @@ private:
     QString on(QStringList hosts) const
     {
         hosts.removeDuplicates();
+        if (std::ranges::none_of(hosts, &QString::isEmpty, api::nodeOf)) {
+            std::ranges::transform(hosts, hosts.begin(), api::nodeOf);
+            return say(QT_TRANSLATE_NOOP("Wording", "To the API of {nodes}, with Rollcall's token:"),
+                       {{u"nodes"_s, hosts.join(u", "_s)}});
+        }
         return hosts.front().isEmpty()
                    ? say(QT_TRANSLATE_NOOP("Wording", "On this computer:"))
                    : say(QT_TRANSLATE_NOOP("Wording", "On {hosts}:"),

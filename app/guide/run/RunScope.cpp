@@ -28,7 +28,7 @@ std::vector<StepOffer::Command> checksOf(const RunScope &scope)
     for (const std::vector<RunScope::Step> *steps : {&scope.steps, &scope.onHold}) {
         for (const RunScope::Step &step : *steps) {
             for (const StepOffer::Command &command : step.commands) {
-                if (command.remote.login == RemoteCommand::Here)
+                if (!runsOverSsh(command.remote))
                     continue;
                 if (!byLogin.contains(command.remote.login)) {
                     byLogin.insert(command.remote.login, checks.size());

@@ -37,6 +37,26 @@ DumpFetch::DumpFetch(std::unique_ptr<BundleSource> source, const QStringList &no
     }
 }
 
+Job DumpFetch::start(std::unique_ptr<BundleSource> source, const QStringList &nodes,
+                     std::function<void(std::map<QString, StackDump> &&)> done)
+{
+    Job job = Job::start(nullptr);
+    const auto fetch = std::make_shared<std::optional<DumpFetch>>();
+    const auto reply = job.replyTo<bool>([fetch, nodes, done = std::move(done)](bool &&) {
+        std::map<QString, StackDump> dumps;
+        for (const QString &node : nodes)
+            dumps[node] = *fetch ? std::move((*fetch)->readings[node].dump) : StackDump();
+        done(std::move(dumps));
+    });
+    if (source && source->isReady()) {
+        const Milliseconds timeout = source->state()->file->timeout;
+        fetch->emplace(std::move(source), nodes, false, timeout, [reply] { reply.send(true); });
+    }
+    if (!*fetch || (*fetch)->isDone())
+        reply.send(true);
+    return job;
+}
+
 void DumpFetch::take(const QString &node, StackDump dump, const HttpResult &result)
 {
     dump.isPartial = dump.isPartial || !result.answered();

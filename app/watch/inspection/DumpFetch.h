@@ -3,6 +3,7 @@
 #pragma once
 
 #include "bundle/collect/BundleSource.h"
+#include "platform/Job.h"
 #include "stacks/DumpReader.h"
 #include <map>
 
@@ -23,6 +24,10 @@ public:
               std::function<void()> done);
     DumpFetch(const DumpFetch &) = delete;
     DumpFetch &operator=(const DumpFetch &) = delete;
+
+    /// The cheap dumps of these nodes, as a job. `source` may be null. `done` always runs from the event loop.
+    static Job start(std::unique_ptr<BundleSource> source, const QStringList &nodes,
+                     std::function<void(std::map<QString, StackDump> &&)> done);
 
     bool isDone() const { return m_open == 0; }
 

@@ -54,6 +54,7 @@ std::vector<FrontEndRequest> frontEndRequests()
         {u"upgrade-database"_s, {.procedure = u"upgrade-database"_s}},
         {u"clean-up program-1.0.0-to-2.0.0"_s,
          {.procedure = u"clean-up"_s, .values = {{u"keptItems"_s, u"program-1.0.0-to-2.0.0"_s}}}},
+        {u"disable-plugin zoom"_s, {.procedure = u"disable-plugin"_s}},
         {u"capture"_s, {.procedure = u"capture"_s}},
     };
 }
@@ -204,7 +205,7 @@ TEST_P(SameSteps, FromCommandAndWindow)
             EXPECT_TRUE(all.contains(u"our-own"));
         if (request.form.strategy == u"all-but-one" && proxy() != u"nginx" && !all.isEmpty())
             EXPECT_TRUE(all.contains(u"id-app2")) << "each node of a group is drained";
-        if (request.form.procedure == u"config-repair")
+        if (request.form.procedure == u"config-repair" || request.form.kind().disablesPlugin())
             EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("needs a token"));
         else if (request.form.procedure == u"upgrade-database" && installation() != u"docker")
             EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("has replicas"));

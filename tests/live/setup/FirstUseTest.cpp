@@ -121,6 +121,29 @@ protected:
         ASSERT_TRUE(await(10min, isShown)) << qPrintable(rows());
     }
 
+    /// Waits until the guide's first line has these words.
+    void expectInGuide(const QString &words)
+    {
+        const auto summary = [this] {
+            const QLabel *label = usable<QLabel>("guideSummary");
+            return label ? label->text() : QString();
+        };
+        ASSERT_TRUE(await(3min, [&] { return summary().contains(words); })) << qPrintable(summary());
+    }
+
+    /// Presses the button or link with this text, anywhere in the window.
+    void pressText(const QString &text)
+    {
+        QAbstractButton *found = nullptr;
+        const auto isThere = [&] {
+            for (QAbstractButton *each : window.findChildren<QAbstractButton *>())
+                found = each->isVisible() && each->text() == text ? each : found;
+            return found != nullptr;
+        };
+        ASSERT_TRUE(await(20min, isThere)) << qPrintable(text) << ": " << headline();
+        found->click();
+    }
+
     Namespace network;
     QTemporaryDir home;
     QSettings settings{home.filePath(u"settings.ini"_s), QSettings::IniFormat};
@@ -196,6 +219,27 @@ TEST_P(FirstUse, ALeakHasARateATimeAndItsStacks)
     EXPECT_GT(leak()[u"perMinute"].toDouble(), 0);
     const QJsonObject place = state()->target(TargetId{0}).facts.dump.orEmpty().firstPlace();
     EXPECT_THAT(place[u"sources"][0].toString().toStdString(), testing::ContainsRegex(R"(\.go:[0-9]+$)"));
+}
+
+TEST_P(FirstUse, ALeakLeadsToItsPluginPastAnInnocentOne)
+{
+    order(u"set ClusterSettings.ReadOnlyConfig false"_s);
+    for (const QString &node : demo.cluster.nodeNames())
+        order(u"reload "_s + node);
+    order(u"fault goroutine-leak:node1"_s);
+    ASSERT_NO_FATAL_FAILURE(pressText(u"Find the Plugin…"_s));
+    ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Ready: Disable github"_s));
+    ASSERT_NO_FATAL_FAILURE(press("guideRun"));
+    ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling github did not release the goroutines."_s));
+
+    ASSERT_NO_FATAL_FAILURE(press("guideRollBack"));
+    ASSERT_NO_FATAL_FAILURE(pressText(u"Test zoom…"_s));
+    ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Ready: Disable zoom"_s));
+    ASSERT_NO_FATAL_FAILURE(press("guideRun"));
+    ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling zoom released the goroutines."_s));
+    for (const PluginState &plugin : state()->target(TargetId{0}).facts.plugins->value.plugins)
+        EXPECT_EQ(plugin.state, plugin.id == u"zoom" ? 0 : 2) << qPrintable(plugin.id);
+    EXPECT_TRUE(await(10min, [this] { return state()->state == State::Ok; })) << headline();
 }
 
 TEST_P(FirstUse, TheNodesPageOffersToStartItOnceItIsDown)

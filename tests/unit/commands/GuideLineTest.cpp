@@ -37,14 +37,14 @@ TEST(GuideLine, ReadsTheProcedureAndItsOptions)
     EXPECT_TRUE(plan.isJson);
     EXPECT_EQ(wishOf<GuideCommand>(plan).procedure, u"upgrade"_s);
     EXPECT_EQ(wishOf<GuideCommand>(plan).to, Version::parse(u"10.12.4"_s));
-    EXPECT_EQ(wishOf<GuideCommand>(plan).strategy, PlanInput::Strategy::OneAtATime);
+    EXPECT_EQ(wishOf<GuideCommand>(plan).strategy, u"one-at-a-time"_s);
     EXPECT_FALSE(wishOf<GuideCommand>(plan).follows);
     const Invocation walk =
         read({u"--demo"_s, u"upgrade"_s, u"--to=5.36.0"_s, u"--strategy=all-but-one"_s, u"--follow"_s,
               u"--confirm-manual"_s, u"--soak=90s"_s, u"--journal"_s, u"walk.jsonl"_s});
     EXPECT_TRUE(walk.isDemo);
     EXPECT_EQ(walk.file, u""_s);
-    EXPECT_EQ(wishOf<GuideCommand>(walk).strategy, PlanInput::Strategy::AllButOne);
+    EXPECT_EQ(wishOf<GuideCommand>(walk).strategy, u"all-but-one"_s);
     EXPECT_TRUE(wishOf<GuideCommand>(walk).follows);
     EXPECT_TRUE(wishOf<GuideCommand>(walk).confirmsManual);
     EXPECT_EQ(wishOf<GuideCommand>(walk).soak, 90s);

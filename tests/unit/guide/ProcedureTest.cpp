@@ -49,11 +49,9 @@ ProcedureRequest request(const QString &procedure, const QString &strategy = {})
     request.to = u"10.12.0"_s;
     request.node = u"app2"_s;
     request.keys = {u"TeamSettings.MaxUsersPerTeam"_s, u"EmailSettings.SMTPPort"_s};
-    request.values = {{u"targetGroup"_s, u"arn:aws:elb"_s},
-                      {u"proxyName"_s, u"i-0123"_s},
-                      {u"stamp"_s, u"20270105T120000Z"_s},
-                      {u"pgFrom"_s, u"13"_s},
-                      {u"pgTo"_s, u"17"_s}};
+    request.values = {
+        {u"targetGroup"_s, u"arn:aws:elb"_s}, {u"proxyName"_s, u"i-0123"_s}, {u"plugin"_s, u"com.example.archiver"_s},
+        {u"stamp"_s, u"20270105T120000Z"_s},  {u"pgFrom"_s, u"13"_s},        {u"pgTo"_s, u"17"_s}};
     return request;
 }
 

@@ -98,6 +98,7 @@ TEST(StepEffect, EveryStepAndItsWayBackWaitForSomethingNew)
                                         {u"reboots"_s, u"yes"_s},
                                         {u"command"_s, u"true"_s},
                                         {u"hasOperator"_s, u"no"_s},
+                                        {u"plugin"_s, u"zoom"_s},
                                         {u"stamp"_s, u"20270105T120000Z"_s},
                                         {u"pgFrom"_s, u"13"_s},
                                         {u"pgTo"_s, u"17"_s}}};
