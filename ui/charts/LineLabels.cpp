@@ -79,11 +79,13 @@ void moveApart(std::vector<LineLabel> &labels, const QRectF &plot, double height
 
 } // namespace
 
-double lineLabelsWidth(const ChartContent &content, const Theme &theme)
+double lineLabelsWidth(const ChartContent &content, const Theme &theme, double room)
 {
     const QFontMetricsF metrics(theme.font(Theme::Text::Small, true));
-    return theme.unit(1.5) + std::max(metrics.horizontalAdvance(content.longestName + u" 000 MiB"_s),
-                                      metrics.horizontalAdvance(LineLabel::tr("Threshold") + u" 0000"_s));
+    const double names =
+        std::max(metrics.horizontalAdvance(content.longestName), metrics.horizontalAdvance(LineLabel::tr("Threshold")));
+    const double whole = names + metrics.horizontalAdvance(u" 000 MiB"_s);
+    return theme.unit(1) + (whole <= room ? whole : names);
 }
 
 void paintLineLabels(QPainter &painter, const TimePlot &plot, const Theme &theme)

@@ -7,7 +7,8 @@
 namespace rollcall {
 
 /// The margin that the labels need beside the plot.
-double lineLabelsWidth(const ChartContent &content, const Theme &theme);
+/// With their figures, if all of that fits into `room`.
+double lineLabelsWidth(const ChartContent &content, const Theme &theme, double room);
 /// Names the lines and the threshold at their ends, moved apart so that none covers another.
 void paintLineLabels(QPainter &painter, const TimePlot &plot, const Theme &theme);
 

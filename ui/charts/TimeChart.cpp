@@ -99,9 +99,9 @@ const ChartContent &TimeChart::content() const
     return m_plot->content();
 }
 
-void TimeChart::setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings)
+void TimeChart::setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings, bool showsValues)
 {
-    m_plot->setCrosshair(at, std::move(readings));
+    m_plot->setCrosshair(at, std::move(readings), showsValues);
 }
 
 int TimeChart::columns() const

@@ -28,7 +28,7 @@ public:
     void setEmbedded();
     void setContent(const ChartContent &content);
     const ChartContent &content() const;
-    void setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings);
+    void setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings, bool showsValues = true);
     const TimePlot &plot() const { return *m_plot; }
     /// The length of the time axis in pixels.
     int columns() const;

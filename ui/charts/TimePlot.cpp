@@ -48,9 +48,9 @@ void TimePlot::setContent(const ChartContent &content)
     update();
 }
 
-void TimePlot::setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings)
+void TimePlot::setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings, bool showsValues)
 {
-    if (at == m_crosshair && readings == m_readings)
+    if (std::exchange(m_showsValues, showsValues) == showsValues && at == m_crosshair && readings == m_readings)
         return;
     m_crosshair = at;
     m_readings = std::move(readings);
@@ -81,7 +81,8 @@ void TimePlot::layOut()
     const QFontMetricsF title(m_theme.font(Theme::Text::Title, true));
     // All charts have the same margins, so that the same time is at the same position in each.
     const double left = caption.horizontalAdvance(u"000 MiB"_s) + m_theme.unit(1.5) + padding() / 2;
-    const double right = std::min(m_size.width() / 3, lineLabelsWidth(m_content, m_theme) + padding() / 2);
+    const double right =
+        std::min(m_size.width() / 3, lineLabelsWidth(m_content, m_theme, m_size.width() / 6) + padding() / 2);
     const double top =
         padding() * 0.75 + (m_content.title.isEmpty() ? caption.height() : title.height() + m_theme.unit(2));
     const double bottom = caption.height() + m_theme.unit(1.6) + padding() / 3;
@@ -222,11 +223,9 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
 
 std::vector<qint64> TimePlot::timeTicks() const
 {
-    constexpr qint64 Day = 86'400'000;
     const QFontMetricsF metrics(m_theme.font(Theme::Text::Small));
-    const double width =
-        metrics.horizontalAdvance(m_content.to - m_content.from < 2 * Day ? u"00:00:00"_s : u"00 MMM 0000"_s);
-    const int most = std::max(2, static_cast<int>(m_plot.width() / (width * 1.5)));
+    const double width = metrics.horizontalAdvance(u"00:00:00"_s); // no date is wider
+    const int most = std::max(2, static_cast<int>(m_plot.width() / (width * 1.3)));
     return trends::timeTicks(m_content.from, m_content.to, most);
 }
 
@@ -313,7 +312,8 @@ void TimePlot::paintCrosshair(QPainter &painter) const
         painter.setBrush(m_content.lines[reading.line].colour);
         painter.drawEllipse(QPointF(x, yOf(reading.point.mean)), 3.5, 3.5);
     }
-    paintReadings(painter, x);
+    if (m_showsValues)
+        paintReadings(painter, x);
 }
 
 void TimePlot::paintReadings(QPainter &painter, double x) const
@@ -358,7 +358,7 @@ void TimePlot::paintReadings(QPainter &painter, double x) const
         std::max(metrics.horizontalAdvance(time), height + nameWidth + m_theme.unit(1.5) + figureWidth);
     QRectF box(x + m_theme.unit(1), m_plot.top() + 2, inner + 2 * pad,
                height * (1 + static_cast<double>(rows.size())) + 2 * pad);
-    if (box.right() > m_plot.right())
+    if (box.right() > m_size.width() - 2) // what led to a moment matters more than the labels
         box.moveRight(x - m_theme.unit(1));
     if (box.bottom() > m_size.height() - 2)
         box.moveBottom(m_size.height() - 2);

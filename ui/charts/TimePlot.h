@@ -25,7 +25,7 @@ public:
     void setContent(const ChartContent &content);
     const Colours &colours() const { return m_theme.colours(); }
     const ChartContent &content() const { return m_content; }
-    void setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings);
+    void setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings, bool showsValues);
     std::optional<qint64> crosshair() const { return m_crosshair; }
     /// The range selected while dragging for a zoom.
     void setBand(std::optional<std::pair<qint64, qint64>> band);
@@ -79,6 +79,7 @@ private:
     std::vector<ChartReading> m_readings;
     std::optional<std::pair<qint64, qint64>> m_band;
     std::optional<int> m_dragged;
+    bool m_showsValues = true;
     bool m_hasFocus = false;
     bool m_isPadded = true;
 };

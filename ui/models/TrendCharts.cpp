@@ -368,7 +368,7 @@ QString tickText(qint64 at, qint64 from, qint64 to)
     const bool isMidnight = time.time() == QTime(0, 0);
     if (span > 3 * Day || isMidnight)
         return QLocale().toString(time.date(), Trends::tr("d MMM"));
-    return time.time().toString(span < 5 * Minute ? u"HH:mm:ss"_s : u"HH:mm"_s);
+    return time.time().toString(span < 5 * Minute || time.time().second() != 0 ? u"HH:mm:ss"_s : u"HH:mm"_s);
 }
 
 QString momentText(qint64 at)

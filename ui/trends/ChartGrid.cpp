@@ -86,8 +86,11 @@ void ChartGrid::resizeEvent(QResizeEvent *event)
 void ChartGrid::showCrosshair()
 {
     const std::optional<qint64> at = m_model.crosshair();
+    // One box of values is enough: that of the chart under the pointer, or with the focus, or else of the first.
+    const auto read = std::ranges::max_element(
+        m_charts, {}, [](const TimeChart *chart) { return std::pair(chart->underMouse(), chart->hasFocus()); });
     for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i)
-        m_charts[i]->setCrosshair(at, trendReadings(m_model, m_shown[i], at));
+        m_charts[i]->setCrosshair(at, trendReadings(m_model, m_shown[i], at), m_charts[i] == *read);
 }
 
 QSize ChartGrid::chartsSize() const
