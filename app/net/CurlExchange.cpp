@@ -98,19 +98,6 @@ CurlExchange::~CurlExchange()
     curl_easy_cleanup(m_easy);
 }
 
-void CurlExchange::clear()
-{
-    curl_easy_reset(m_easy);
-    m_headers.clear();
-    m_connectTo.clear();
-    m_mail.reset();
-    m_request.reset();
-    m_peer.reset();
-    m_ownFault = {};
-    m_lastBodySize = 0;
-    setFixedOptions();
-}
-
 void CurlExchange::setFixedOptions()
 {
     const auto set = [this](CURLoption option, auto value) { curl_easy_setopt(m_easy, option, value); };
@@ -128,8 +115,8 @@ void CurlExchange::setFixedOptions()
     set(CURLOPT_PROTOCOLS_STR, "http,https");
     set(CURLOPT_FOLLOWLOCATION, 0L);
     set(CURLOPT_HTTP09_ALLOWED, 0L);
-    set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_2TLS));
-    set(CURLOPT_PIPEWAIT, 0L);
+    // Over HTTP/2, libcurl 7.88 stalls on large answers, and can overrun its buffer.
+    set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_1_1));
     set(CURLOPT_PATH_AS_IS, 1L);
     set(CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
     set(CURLOPT_NETRC, long(CURL_NETRC_IGNORED));
@@ -448,10 +435,7 @@ void CurlExchange::end(CURLcode code)
     m_result.status = int(value);
     value = 0;
     curl_easy_getinfo(m_easy, CURLINFO_HTTP_VERSION, &value);
-    m_result.httpVersion = value == CURL_HTTP_VERSION_1_0   ? 10
-                           : value == CURL_HTTP_VERSION_1_1 ? 11
-                           : value == CURL_HTTP_VERSION_2_0 ? 20
-                                                            : 0;
+    m_result.httpVersion = value == CURL_HTTP_VERSION_1_0 ? 10 : value == CURL_HTTP_VERSION_1_1 ? 11 : 0;
     // The address is usually the same as last time; then the string is shared.
     const auto take = [this](CURLINFO info, QString &last, QString &address) {
         char *text = nullptr;

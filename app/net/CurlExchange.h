@@ -34,8 +34,6 @@ public:
 
     /// Sets all options for `request`. Returns an error message for the user; empty if the request can be sent.
     QString setUp(std::shared_ptr<const HttpRequest> request);
-    /// Clears the request, its secrets included, and all options.
-    void clear();
     /// Resets the result; call before each run.
     void begin();
     /// Refuses the exchange if a proxy would pass its secret unencrypted to a public address. `done` runs at once if

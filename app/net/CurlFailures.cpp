@@ -89,12 +89,6 @@ void CurlExchange::explain(CURLcode code)
     case CURLE_BAD_CONTENT_ENCODING:
         fail(NetFailure::NotHttp, u"the compression of the answer is broken"_s);
         return;
-    case CURLE_HTTP2:
-        fail(NetFailure::NotHttp, u"what %1 answers is not HTTP/2"_s.arg(m_where));
-        return;
-    case CURLE_HTTP2_STREAM:
-        fail(NetFailure::Reset, u"%1 reset the HTTP/2 stream"_s.arg(m_where));
-        return;
     case CURLE_GOT_NOTHING:
         fail(NetFailure::Closed, u"%1 closed the connection without an answer"_s.arg(m_where));
         return;

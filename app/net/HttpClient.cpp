@@ -25,8 +25,7 @@ namespace {
 constexpr int HostsPerMulti = 64;
 constexpr int MostMultis = 256;
 constexpr int MostKept = 3 * HostsPerMulti; ///< connections per multi handle; a node has two ports
-/// How many idle handles are kept without a request, and how many with one per expected target.
-constexpr std::size_t MostBlank = 32;
+/// How many idle handles are kept per expected target.
 constexpr int HandlesPerTarget = 4;
 constexpr int MostHandles = 12000;
 /// How long one event may run before the window gets its turn. Starting requests comes first and has a tighter limit,
@@ -153,7 +152,6 @@ private:
     std::unordered_map<const HttpRequest *, Idle> m_idle;
     std::deque<std::pair<const HttpRequest *, quint64>> m_idleOrder; ///< oldest first; may contain outdated entries
     quint64 m_age = 0;
-    std::vector<std::unique_ptr<CurlExchange>> m_blank;
     /// Set to false on destruction, which may happen inside a callback.
     std::shared_ptr<bool> m_isAlive = std::make_shared<bool>(true);
 };
@@ -204,7 +202,6 @@ CurlClient::~CurlClient()
     }
     m_active.clear();
     m_idle.clear();
-    m_blank.clear();
     for (const auto &multi : m_multis)
         freeMulti(*multi);
     for (const auto &multi : m_retired)
@@ -275,14 +272,9 @@ CurlExchange *CurlClient::take(std::shared_ptr<const HttpRequest> request)
         exchange = std::move(known->second.exchange);
         m_idle.erase(known);
     } else {
-        if (m_blank.empty() && m_idle.size() >= m_mostIdle)
+        if (m_idle.size() >= m_mostIdle)
             evictOldest();
-        if (!m_blank.empty()) {
-            exchange = std::move(m_blank.back());
-            m_blank.pop_back();
-        } else {
-            exchange = std::make_unique<CurlExchange>(m_sockets, m_setups);
-        }
+        exchange = std::make_unique<CurlExchange>(m_sockets, m_setups);
         problem = exchange->setUp(std::move(request));
     }
     exchange->begin();
@@ -338,13 +330,8 @@ void CurlClient::recycle(CurlExchange *exchange)
     owned->call = nullptr;
     if (owned->result().failure != NetFailure::None)
         return; // discarded, because curl's state after a failure could distort the next result
-    if (owned->request().use_count() == 1) { // no other owner: this request cannot run again
-        if (m_blank.size() < MostBlank) {
-            owned->clear();
-            m_blank.push_back(std::move(owned));
-        }
-        return;
-    }
+    if (owned->request().use_count() == 1)
+        return; // no other owner: this request cannot run again
     const HttpRequest *request = owned->request().get();
     const auto [place, isNew] = m_idle.try_emplace(request);
     if (!isNew)
@@ -373,8 +360,6 @@ void CurlClient::evictOldest()
         const auto found = m_idle.find(oldest);
         if (found == m_idle.end() || found->second.age != age)
             continue;
-        found->second.exchange->clear();
-        m_blank.push_back(std::move(found->second.exchange));
         m_idle.erase(found);
         return;
     }

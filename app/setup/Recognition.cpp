@@ -87,7 +87,7 @@ bool showsBalancer(const HttpResult &answer, bool isProxied)
         return true;
     if (isProxied)
         return false;
-    const bool isRewritten = answer.httpVersion < 20 && answer.head.contains("x-version-id:"); // by HAProxy
+    const bool isRewritten = answer.head.contains("x-version-id:"); // by HAProxy
     return isRewritten || !answer.header("Via").isEmpty() ||
            (product.isEmpty() && answer.status >= 502 && answer.status <= 504);
 }
