@@ -40,11 +40,11 @@ protected:
 
     void list(bool hasArchiver)
     {
-        facts.plugins = Known<PluginsFact>{{{{u"poll"_s, {}, u"1"_s, 2},
-                                             {u"archiver"_s, {}, u"1"_s, hasArchiver ? 2 : 0},
-                                             {u"greeter"_s, {}, u"1"_s, 2},
-                                             {u"unused"_s, {}, u"1"_s, 0}}},
-                                           now};
+        facts.plugins = Known<PluginsFact>{.value = {{{u"poll"_s, {}, u"1"_s, 2},
+                                                      {u"archiver"_s, {}, u"1"_s, hasArchiver ? 2 : 0},
+                                                      {u"greeter"_s, {}, u"1"_s, 2},
+                                                      {u"unused"_s, {}, u"1"_s, 0}}},
+                                           .at = now};
     }
 
     ClusterState state() const
@@ -209,8 +209,8 @@ TEST_F(PluginSite, CandidatesGoByHookThenByChangeAndClearedOnesLast)
     EXPECT_THAT(order(events, {test}), ElementsAre("greeter", "archiver", "poll"));
     test.endedAt = utc.addDays(-2);
     EXPECT_THAT(order(events, {test}), ElementsAre("poll", "greeter", "archiver"));
-    facts.metrics =
-        Known<MetricsFact>{{.timers = {{u"hook MessageHasBeenPosted archiver"_s}, {u"hook ServeHTTP poll"_s}}}};
+    facts.metrics = Known<MetricsFact>{
+        .value = {.timers = {{u"hook MessageHasBeenPosted archiver"_s}, {u"hook ServeHTTP poll"_s}}}};
     EXPECT_THAT(order(events, {}), ElementsAre("archiver", "poll", "greeter"));
 }
 
@@ -228,12 +228,12 @@ TEST_F(PluginSite, TheWayFollowsTheTokenAndTheConfiguration)
     EXPECT_TRUE(findReason(plan, PlanReason::Kind::PluginLost));
 
     ConfigFact ofViewer{.unreadable = {u"ServiceSettings.GoroutineHealthThreshold"_s}};
-    facts.config = Known<ConfigFact>{ofViewer};
+    facts.config = Known<ConfigFact>{.value = ofViewer};
     EXPECT_EQ(way(false), "console");
     EXPECT_EQ(way(true), "file-and-restart");
     EXPECT_TRUE(findReason(plan, PlanReason::Kind::NoVerdict));
     ofViewer.values.insert(u"ServiceSettings.EnableLocalMode"_s, u"true"_s);
-    facts.config = Known<ConfigFact>{ofViewer};
+    facts.config = Known<ConfigFact>{.value = ofViewer};
     EXPECT_EQ(way(true), "file");
 }
 

@@ -149,7 +149,11 @@ void withhold(RolloutBench &bench, const Gate &gate)
     case GateKind::SafeToStart:
     case GateKind::NoOpenTransactions:
     case GateKind::RolledOut:
-        FAIL() << "the simulated cluster has no database servers";
+    case GateKind::PluginOff:
+    case GateKind::PluginOn:
+    case GateKind::CallsCounted:
+    case GateKind::CallsJudged:
+        FAIL() << "the simulated cluster has no database servers, pods or plugins";
     }
 }
 

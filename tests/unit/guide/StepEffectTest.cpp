@@ -37,6 +37,9 @@ public:
         case GateKind::PrimaryStopped:
         case GateKind::CaughtUp:
             return set({gate.expected}, u"stopped"_s, gate.kind == GateKind::PrimaryStopped);
+        case GateKind::PluginOff:
+        case GateKind::PluginOn:
+            return set({gate.expected}, u"disabled"_s, gate.kind == GateKind::PluginOff);
         case GateKind::ConfigurationChanged:
             return set(gate.nodes, u"changed"_s, true);
         case GateKind::Promoted:
