@@ -39,11 +39,11 @@ GuideSection candidates(const GuideDraft &draft)
         QStringList reasons;
         std::ranges::transform(search->reasonsFor(each, draft.state()->utc), std::back_inserter(reasons),
                                guide_words::text);
-        GuideRow &row = section.rows.emplace_back(GuideRow{.id = each.id,
-                                                           .text = Wording::plain(each.id, 200),
-                                                           .label = Wording::plain(each.version, 24),
-                                                           .aside = isChosen ? GuidePlugins::tr("chosen") : QString(),
-                                                           .isCurrent = isChosen});
+        GuideRow &row =
+            section.rows.emplace_back(GuideRow{.id = each.id,
+                                               .text = Wording::plain(u"%1 %2"_s.arg(each.id, each.version), 200),
+                                               .aside = isChosen ? GuidePlugins::tr("chosen") : QString(),
+                                               .isCurrent = isChosen});
         if (!reasons.isEmpty())
             row.details << reasons.join(u' ');
         if (!isChosen)

@@ -186,8 +186,9 @@ GateResult PluginCalls::judged(const Gate &gate, const ClusterState &state, Time
                    QT_TRANSLATE_NOOP("Wording", "{plugin} does not finish stopping, and {after} goroutines still wait "
                                                 "for a plugin on {nodes}. A restart ends them."));
     if (readAt > since + Patience)
-        return end(Outcome::Held, QT_TRANSLATE_NOOP("Wording", "Without {plugin}, {after} goroutines still wait for a "
-                                                               "plugin on {nodes}. Before, there were {before}."));
+        return end(Outcome::Held,
+                   QT_TRANSLATE_NOOP("Wording", "While {plugin} was disabled, {after} goroutines still waited for a "
+                                                "plugin on {nodes}. Before, there were {before}."));
     if (state.at > since + 2 * Patience)
         return end(Outcome::Unknown,
                    QT_TRANSLATE_NOOP("Wording", "The stacks of {nodes} could not be read again, so it is unknown "

@@ -105,6 +105,8 @@ QString PlanReason::code() const
         return u"plan.installation_unread"_s;
     case Kind::NoRoot:
         return u"plan.no_root"_s;
+    case Kind::StopWaits:
+        return u"plan.stop_waits"_s;
     case Kind::PluginLost:
         return u"plan.plugin_lost"_s;
     case Kind::NoVerdict:

@@ -72,6 +72,7 @@ struct PlanReason
         Extent,     ///< what a backup, a restore or a database's upgrade covers
         NoRoot,     ///< sudo is refused, or does not reach the Docker engine
         PluginLost,
+        StopWaits, ///< for goroutines that are stuck in a plugin
         NoVerdict, ///< on the plugin; `obstacle` says why
     };
     /// Ascending.
@@ -93,7 +94,7 @@ struct PlanReason
     bool isAnnouncement() const
     {
         return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair || kind == Kind::Extent ||
-               kind == Kind::PluginLost || kind == Kind::NoVerdict;
+               kind == Kind::PluginLost || kind == Kind::StopWaits || kind == Kind::NoVerdict;
     }
     bool operator==(const PlanReason &) const = default;
 };

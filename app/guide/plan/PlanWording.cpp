@@ -342,6 +342,9 @@ const char *sentenceOf(const PlanReason &reason)
                                                   "{setting}. All users are cut off until the first node is back.")
                    : QT_TRANSLATE_NOOP("Wording",
                                        "There will be downtime: for a part of this procedure, all users are cut off.");
+    case Kind::StopWaits:
+        return QT_TRANSLATE_NOOP("Wording", "A server with goroutines that are stuck in a plugin may not stop until it "
+                                            "is killed. By default, systemd does that after 90 seconds.");
     case Kind::PluginLost:
         return QT_TRANSLATE_NOOP("Wording", "Until it is enabled again, users lose the commands, bots and buttons of "
                                             "{plugin}. If it filters posts, they pass unchecked, including those that "

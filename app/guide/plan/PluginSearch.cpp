@@ -16,17 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString hookInDumps(const ClusterState &state)
-{
-    for (const TargetStatePtr &node : state.targets) {
-        for (const auto place : node->facts.dump.orEmpty().places) {
-            if (const QString hook = PluginSearch::hookOf(place.toObject()); !hook.isEmpty())
-                return hook;
-        }
-    }
-    return {};
-}
-
 bool hasFinishedCalls(const ClusterState &state, const QString &hook, const QString &plugin)
 {
     return std::ranges::any_of(state.targets, [timer = u"hook %1 %2"_s.arg(hook, plugin)](const TargetStatePtr &node) {
@@ -86,7 +75,7 @@ void chooseWay(ProcedureRequest &stage, const ClusterState &state)
 PluginSearch PluginSearch::of(const ClusterState &state, const QString &hook, const std::vector<HistoryEvent> &events,
                               const std::vector<PastTimes> &past)
 {
-    PluginSearch search{hook.isEmpty() ? hookInDumps(state) : hook, {}};
+    PluginSearch search{hook.isEmpty() ? hookIn(state) : hook, {}};
     for (const TargetStatePtr &node : state.targets) {
         search.isListed = search.isListed || node->facts.plugins;
         for (const PluginState &plugin : pluginsOn(*node)) {
@@ -109,13 +98,24 @@ QString PluginSearch::hookOf(const QJsonObject &place)
     return isStuck ? place[u"function"].toString().section(u"(*hooksRPCClient)."_s, 1).section(u'.', 0, 0) : QString();
 }
 
+QString PluginSearch::hookIn(const ClusterState &state)
+{
+    for (const TargetStatePtr &node : state.targets) {
+        for (const auto place : node->facts.dump.orEmpty().places) {
+            if (const QString hook = hookOf(place.toObject()); !hook.isEmpty())
+                return hook;
+        }
+    }
+    return {};
+}
+
 std::vector<GuideText> PluginSearch::reasonsFor(const Candidate &candidate, const QDateTime &utc) const
 {
     const auto ago = [&utc](const QDateTime &then) {
         return QJsonObject{{u"time"_s, durationValue(std::chrono::seconds(std::max<qint64>(1, then.secsTo(utc))))}};
     };
     if (candidate.clearedAt.isValid())
-        return {guideText(QT_TRANSLATE_NOOP("Wording", "Disabling it {time} ago released nothing."),
+        return {guideText(QT_TRANSLATE_NOOP("Wording", "Disabling it {time} ago did not release the goroutines."),
                           ago(candidate.clearedAt))};
     std::vector<GuideText> reasons;
     if (candidate.usesHook)
@@ -132,12 +132,20 @@ Result<void> PluginSearch::complete(ProcedureRequest &stage, Plan &plan, const C
     std::ranges::transform(candidates, std::back_inserter(enabled), &Candidate::id);
     const QString plugin = stage.values.value(PluginKey).toLower(); // as the server does
     const auto refusal = [](const QString &why) { return Error{u"procedure.value"_s, why}; };
+    const auto isLive = [](const TargetStatePtr &each) {
+        return each->settings.isNode() && each->facts.reachability.isLive();
+    };
+    if (!isListed && std::ranges::none_of(state.targets, isLive))
+        return refusal(u"no node answers, so the plugins are unknown"_s);
     if (!isListed)
-        return refusal(u"no node lists its plugins; that needs a token, and plugins must be turned on"_s);
+        return refusal(
+            u"the plugins could not be read from any node; see whether the nodes are healthy, the token works and plugins are turned on"_s);
     if (enabled.isEmpty())
         return refusal(u"no plugin is enabled"_s);
     if (!enabled.contains(plugin))
         return refusal(u"no plugin %1 is enabled%2"_s.arg(Wording::plain(plugin), didYouMean(plugin, enabled)));
+    if (stage.strategy.startsWith(u"file") && procedures::isConfigInDatabase(*state.file, stage))
+        return refusal(u"the configuration is in the database, so no file can disable a plugin"_s);
     stage.values.insert(PluginKey, plugin);
     const auto next = std::ranges::find_if(
         candidates, [&plugin](const Candidate &each) { return each.id != plugin && !each.clearedAt.isValid(); });

@@ -33,6 +33,8 @@ struct PluginSearch
                            const std::vector<PastTimes> &past);
     /// The hook that a place in a dump stands for, if it is a call to a plugin in which many wait.
     static QString hookOf(const QJsonObject &place);
+    /// The same for the last dumps of all nodes.
+    static QString hookIn(const ClusterState &state);
 
     /// What speaks for or against testing it first. May be empty.
     std::vector<GuideText> reasonsFor(const Candidate &candidate, const QDateTime &utc) const;

@@ -107,8 +107,8 @@ public:
 
     static constexpr StepText leaking[] = {
         SharedSteps::Goroutines,
-        {QT_TR_NOOP("Take the node out of the proxy, then restart it: its users reconnect elsewhere."),
-         serviceCommand::Restart, Where::Node},
+        {QT_TR_NOOP("Restart {node}. If it has peers, take it out of the proxy first."), serviceCommand::Restart,
+         Where::Node},
     };
     static constexpr StepText overloaded[] = {
         {QT_TR_NOOP("If the node only has more users than before, raise the goroutine threshold."),

@@ -227,14 +227,15 @@ TEST_P(FirstUse, ALeakLeadsToItsPluginPastAnInnocentOne)
     for (const QString &node : demo.cluster.nodeNames())
         order(u"reload "_s + node);
     order(u"fault goroutine-leak:node1"_s);
+    window.showPage(u"board"_s);
     ASSERT_NO_FATAL_FAILURE(pressText(u"Find the Plugin…"_s));
-    ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Ready: Disable github"_s));
+    ASSERT_NO_FATAL_FAILURE(expectInGuide(u": Disable github"_s));
     ASSERT_NO_FATAL_FAILURE(press("guideRun"));
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling github did not release the goroutines."_s));
 
     ASSERT_NO_FATAL_FAILURE(press("guideRollBack"));
     ASSERT_NO_FATAL_FAILURE(pressText(u"Test zoom…"_s));
-    ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Ready: Disable zoom"_s));
+    ASSERT_NO_FATAL_FAILURE(expectInGuide(u": Disable zoom"_s));
     ASSERT_NO_FATAL_FAILURE(press("guideRun"));
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling zoom released the goroutines."_s));
     for (const PluginState &plugin : state()->target(TargetId{0}).facts.plugins->value.plugins)

@@ -241,6 +241,9 @@ TEST_F(PluginSite, OnlyAnEnabledPluginIsPlannedAndOnlyItsIdIsSent)
 {
     EXPECT_THAT(completed(u"archivr"_s).error().message.toStdString(), HasSubstr("archiver"));
     EXPECT_FALSE(completed(u"unused"_s).ok());
+    const TargetFacts working = std::exchange(facts, {});
+    EXPECT_THAT(completed(u"archiver"_s).error().message.toStdString(), HasSubstr("no node answers"));
+    facts = working;
     const ProcedureBook book = ProcedureBook::builtIn(u"mattermost"_s).value();
     ProcedureRequest stage = completed(u"Archiver"_s).value();
     EXPECT_EQ(stage.values[NextPluginKey], u"greeter"_s);

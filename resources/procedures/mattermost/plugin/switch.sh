@@ -7,19 +7,29 @@ config_file='{configFile}'
 plugin='{plugin}'
 enable='{pluginEnabled}'
 set -eu
-config_file=$(readlink -f "$config_file")
-trap 'rm -f "$config_file.part"' EXIT
-cp -p "$config_file" "$config_file.part" # for its owner and mode
-python3 -I - "$config_file" "$plugin" "$enable" >"$config_file.part" <<'END'
-import json, sys
-config = part = json.load(open(sys.argv[1], 'rb'))
+python3 -I - "$(readlink -f "$config_file")" "$plugin" "$enable" <<'END'
+import json, os, sys, tempfile
+path, plugin, enable = sys.argv[1:]
+try:
+    config = part = json.load(open(path, 'rb'))
+except (OSError, ValueError) as error:
+    sys.exit('%s cannot be read: %s' % (path, error))
 def spelled(name):  # Mattermost reads a name in any case
     return next((each for each in part if each.lower() == name.lower()), name)
-for name in 'PluginSettings', 'PluginStates', sys.argv[2]:
+for name in 'PluginSettings', 'PluginStates', plugin:
     name = spelled(name)
     part[name] = part.get(name) or {}
     part = part[name]
-part[spelled('Enable')] = sys.argv[3] == 'true'
-print(json.dumps(config, indent=4))
+part[spelled('Enable')] = enable == 'true'
+old = os.stat(path)
+handle, new = tempfile.mkstemp(dir=os.path.dirname(path))
+try:
+    with open(handle, 'w', encoding='utf-8') as file:
+        os.fchown(handle, old.st_uid, old.st_gid)
+        os.fchmod(handle, old.st_mode & 0o777)
+        print(json.dumps(config, indent=4, ensure_ascii=False), file=file)
+    os.replace(new, path)
+except BaseException:
+    os.remove(new)
+    raise
 END
-mv -T "$config_file.part" "$config_file"
