@@ -27,17 +27,17 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The answer to an upgrade without `--to`. Never names a version below one that a node runs.
-QString versionAdvice(const ClusterState &state, const UpgradeData &data)
+QString versionAdvice(const ClusterState &state, const ProcedureKind &kind, const UpgradeData &data)
 {
-    const PlanInput input = fromCluster(state);
+    PlanInput input = fromCluster(state);
+    input.way = kind.isRollingUpgrade() ? PlanInput::Way::Rolling : PlanInput::Way::Interruption;
     const std::optional<Version> running = runningVersion(input);
     if (!running)
         return u"no node reports its version, so none can be recommended"_s;
     if (const std::optional<Version> highest = halfDoneVersion(input))
         return u"only some nodes run %1; to bring the others there, add --to %1"_s.arg(highest->toString());
-    const std::vector<VersionOffer> offers = versionOffers(data, *running, input.today);
-    const auto best = std::ranges::find_if(offers, &VersionOffer::isRecommended);
-    const std::optional<Version> next = best != offers.end() ? best->release.latest : nextRelease(data, *running);
+    const std::vector<PlanStage> way = recommendedWay(data, input);
+    const std::optional<Version> next = way.empty() ? nextRelease(data, *running) : way.front().version;
     const QString runs = u"this cluster runs "_s + running->toString();
     const QString update = data.mayLackPatches(next.value_or(*running), input.today)
                                ? u"; the release data is of %1, so run rollcall releases --update first"_s.arg(
@@ -46,7 +46,10 @@ QString versionAdvice(const ClusterState &state, const UpgradeData &data)
     if (!next)
         return runs + u", and Rollcall knows no later version that it recommends"_s + update;
     return u"%1; for the %2, add --to %3%4"_s.arg(
-        runs, best != offers.end() ? u"recommended version"_s : u"next release"_s,
+        runs,
+        way.empty()       ? u"next release"_s
+        : way.size() == 1 ? u"recommended version"_s
+                          : u"first of %1 stages to %2"_s.arg(way.size()).arg(way.back().advised()),
         update.isEmpty() ? next->toString() : u"with the newest patch of "_s + next->release(), update);
 }
 
@@ -270,8 +273,9 @@ void GuideCommand::fetchFromHosts()
         return;
     m_watch->limit().stop();
     if (m_wish.kind().isUpgrade() && !m_wish.to)
-        return fail(usageError(u"%1 needs --to: %2"_s.arg(
-            m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_rules->upgrades.value().data))));
+        return fail(usageError(
+            u"%1 needs --to: %2"_s.arg(m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_wish.kind(),
+                                                                       m_rules->upgrades.value().data))));
     m_fetch = std::make_unique<HostFetch>(m_watch->watch().hosts(), *m_watch->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this,
             m_wish.kind().isCleanUp()        ? &GuideCommand::readKept

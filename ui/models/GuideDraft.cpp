@@ -38,7 +38,9 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std:
 {
     if (state != m_state) {
         const PlanInput input = fromCluster(*state);
-        m_running = runningVersion(input);
+        const std::optional<Version> before = std::exchange(m_running, runningVersion(input));
+        if (isUpgrade() && before && m_running > before && m_running == Version::parse(request().to))
+            m_isVersionChosen = false; // it is reached, so the next one is due
         m_halfDone = halfDoneVersion(input);
     }
     if (trial && m_running && Version::parse(trial->release) == m_running) // it has served its purpose
@@ -133,9 +135,10 @@ std::optional<Version> GuideDraft::likelyVersion() const
         return m_running ? nextRelease(*upgrades(), *m_running) : std::nullopt;
     if (const auto tried = m_request.trial ? Version::parse(m_request.trial->release) : std::nullopt; tried > m_running)
         return tried;
-    const std::vector<VersionOffer> known = offers();
-    const auto best = std::ranges::find_if(known, &VersionOffer::isRecommended);
-    return best == known.end() ? m_running : best->release.latest;
+    PlanInput input = fromCluster(*m_state);
+    input.way = request().kind().isRollingUpgrade() ? PlanInput::Way::Rolling : PlanInput::Way::Interruption;
+    const std::vector<PlanStage> way = recommendedWay(*upgrades(), input);
+    return way.empty() ? m_running : way.front().version;
 }
 
 std::vector<GuideDraft::Choice> GuideDraft::procedures() const

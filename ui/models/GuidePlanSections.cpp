@@ -62,6 +62,7 @@ public:
         addCircumstances();
         if (m_draft.reason(PlanReason::Kind::NothingToDo))
             return std::move(m_sections);
+        add({.id = u"purpose"_s, .rows = outlineRows(m_outline.purpose)});
         if (m_draft.plan())
             addPath();
         addBlockers();

@@ -237,8 +237,7 @@ void HistoryPanel::showPresent()
             lines.push_back({.kind = CardLine::Kind::Remedy,
                              .text = tr("Plan the upgrade to %1").arg(each.upgradeTo),
                              .link = {.page = u"guide"_s,
-                                      .search = (isSingleServer(*state) ? u"upgrade-with-downtime "_s : u"upgrade "_s) +
-                                                each.upgradeTo}});
+                                      .search = (isSingleServer(*state) ? u"upgrade-with-downtime"_s : u"upgrade"_s)}});
     }
     m_coming->setLines(lines);
     m_membership->setLines(m_hasMembership ? membershipOf(*state) : CardLines());

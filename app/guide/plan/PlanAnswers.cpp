@@ -28,6 +28,7 @@ public:
           m_steps(prepared.steps->ok() ? &prepared.steps->value() : nullptr),
           m_trial(measurementOf(m_plan)),
           m_pace(prepared.pace),
+          m_patches(prepared.patches),
           m_language(wording.language()),
           m_words(wording),
           m_phrases(wording.language(), nullptr)
@@ -177,9 +178,14 @@ private:
     {
         if (!(m_steps->kind().isUpgrade() || m_steps->kind().isRestore()) || (m_trial && m_trial->migrations.empty()))
             return {};
-        return m_trial ? say(QT_TRANSLATE_NOOP("Wording", "Migrations took {value} on the copy."),
-                             m_trial->migrationSeconds())
-                       : say(QT_TRANSLATE_NOOP("Wording", "Any migrations come on top."));
+        if (m_trial)
+            return say(QT_TRANSLATE_NOOP("Wording", "Migrations took {value} on the copy."),
+                       m_trial->migrationSeconds());
+        if (!m_patches.migrating.isEmpty())
+            return m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The migrations of {versions} come on top.")},
+                                 {{"versions", m_phrases.list(m_patches.migrating)}});
+        return say(m_patches.keepsSchema ? QT_TRANSLATE_NOOP("Wording", "The release notes name no migration.")
+                                         : QT_TRANSLATE_NOOP("Wording", "Any migrations come on top."));
     }
 
     Answer downtime() const
@@ -278,6 +284,12 @@ private:
                          "The schema can be rolled back. Read the upgrade notes for changes to data that cannot.")),
                      lasting, Tone::Unknown},
                     say(QT_TRANSLATE_NOOP("Wording", "Probably works"))};
+        if (!m_trial && m_patches.keepsSchema && lasting.isEmpty())
+            return {{say(QT_TRANSLATE_NOOP("Wording", "It can be rolled back. According to the release notes, the "
+                                                      "database does not change.")),
+                     {},
+                     Tone::Good},
+                    say(QT_TRANSLATE_NOOP("Wording", "Loses nothing"))};
         const QString headline = say(isProven && lasting.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Loses nothing")
                                      : isProven                    ? QT_TRANSLATE_NOOP("Wording", "Works")
                                                                    : QT_TRANSLATE_NOOP("Wording", "Probably works"));
@@ -299,6 +311,7 @@ private:
     const ProcedurePlan *m_steps;
     const TrialResult *m_trial;
     const Pace &m_pace;
+    const PatchContents &m_patches;
     Wording::Language m_language;
     PlanWording m_words;
     Phrases m_phrases;

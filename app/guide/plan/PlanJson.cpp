@@ -142,6 +142,7 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
                                 {u"source"_s, each.source}});
     QJsonObject json = toJson(prepared.plan);
     json.insert(u"site"_s, site);
+    json.insert(u"security"_s, prepared.patches.securityJson());
     json.insert(u"decision"_s, decisionName(prepared.decision));
     json.insert(u"verdict"_s, outline.verdict);
     json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());

@@ -89,6 +89,7 @@ public:
         m_made.checks = distinctChecks(prepared.checks);
         std::erase_if(m_made.checks, [this](const Check &check) { return m_said.contains(check.message); });
         addCircumstances(plan);
+        addPurpose(prepared);
         addTrial(prepared);
         addWarnings(prepared);
         addTasks(prepared, options);
@@ -156,6 +157,20 @@ private:
         }
         if (const QString notice = stageNotice(plan, m_wording); m_steps && !notice.isEmpty())
             m_made.circumstances.push_back({notice, {}, Tone::Warning, u"plan.first_stage"_s});
+    }
+
+    /// Where the upgrade leads, and what it fixes.
+    void addPurpose(const Preparation &prepared)
+    {
+        QStringList stages;
+        std::ranges::transform(prepared.wholeWay, std::back_inserter(stages), &PlanStage::advised);
+        if (!stages.isEmpty())
+            m_made.purpose.push_back(
+                {m_phrases.say({QT_TRANSLATE_NOOP("Wording", "This is stage 1 of {count} on the way to the recommended "
+                                                             "version: {stages}.")},
+                               {{"count", QString::number(stages.size())}, {"stages", stages.join(u" \u2192 "_s)}})});
+        if (const QString fixes = prepared.patches.securityText(m_wording); !fixes.isEmpty())
+            m_made.purpose.push_back({fixes});
     }
 
     void addTrial(const Preparation &prepared)

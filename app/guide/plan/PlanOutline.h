@@ -38,8 +38,9 @@ struct PlanOutline
         bool hasButtons = false;     ///< the reader has them in place of commands
     };
 
-    QString caveat;  ///< to be read before anything else; may be empty
-    QString verdict; ///< `Go, with warnings`, `Not now`, `You are up to date`
+    QString caveat;            ///< to be read before anything else; may be empty
+    QString verdict;           ///< `Go, with warnings`, `Not now`, `You are up to date`
+    std::vector<Line> purpose; ///< where an upgrade leads, and what it fixes
     /// Are users cut off, how long will it take, can it be undone? Empty if there is no way to what was asked for.
     std::vector<Answer> answers;
     std::optional<int> minutes;

@@ -84,6 +84,7 @@ QString planPage(const Preparation &prepared, const PlanOutline &outline, const 
     page.title({}, prepared.hasUpgradePlan ? words.title(plan) : title);
     if (!outline.caveat.isEmpty())
         page.paragraph({outline.caveat});
+    writeLines(page, {}, outline.purpose);
     writeLines(page, {}, {outline.answers.begin(), outline.answers.end()});
     page.paragraph({prepared.hasUpgradePlan && !findReason(plan, PlanReason::Kind::NothingToDo)
                         ? phrases.say({QT_TRANSLATE_NOOP("Wording", "{decision}. {way}.")},

@@ -188,6 +188,14 @@ void announce(Plan &plan, const ProcedurePlan &steps, const ProcedureBook &book,
         if (steps.traits.has(PlanTrait::Interruption))
             plan.way = PlanInput::Way::Interruption;
     }
+    const auto isLastToServe = [&](const TargetStatePtr &node) {
+        const QString &name = node->settings.name;
+        const auto takesItOut = [&name](const ProcedureStep &step) { return step.drained.contains(name); };
+        return name == steps.request.node && node->facts.reachability.isLive() &&
+               std::ranges::any_of(steps.steps, takesItOut) && !checkOthersServe(name, state);
+    };
+    if (!hasDowntime(plan) && std::ranges::any_of(state.targets, isLastToServe))
+        add(PlanReason::Kind::Downtime, {{u"alone"_s, steps.request.node}});
     if (const QStringList seen = book.seenByClients(steps.keys); !seen.isEmpty() && steps.traits.has(PlanTrait::InTurn))
         add(PlanReason::Kind::AppsReload, {{u"settings"_s, seen.join(u", "_s)}});
     if (steps.kind().isRepair())
@@ -367,6 +375,10 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.versions =
             versionOffers(data, made.plan.from.value_or(Version()), input.today, wording, request.rollbacks);
         if (!data.releases.empty()) {
+            if (made.plan.from && !made.plan.path.empty())
+                made.patches = PatchContents::between(data, *made.plan.from, *wanted);
+            if (std::vector way = recommendedWay(data, input); way.size() > 1 && way.front().version == *wanted)
+                made.wholeWay = std::move(way);
             made.canBeTried = made.stage.values.value(u"driver"_s) != u"mysql" && halfDoneVersion(input) != wanted;
             const Release *line = data.release(*wanted);
             const bool isSupported = line && (!line->supportEnds.isValid() || input.today <= line->supportEnds);
@@ -424,6 +436,12 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     if (made.steps->ok()) {
         announce(made.plan, made.steps->value(), rules.book.value(), state);
         remarkOnStoppedNodes(made.plan, made.steps->value(), state);
+        const auto stops = [](const ProcedureStep &step) {
+            return std::ranges::contains(step.exit, GateKind::Stopped, &Gate::kind);
+        };
+        if (std::ranges::any_of(made.steps->value().steps, stops) &&
+            !(request.hook.isEmpty() && PluginSearch::hookIn(state).isEmpty()))
+            addReason(made.plan, {PlanReason::Kind::StopWaits, PlanReason::Weight::Remark});
         remarkOnReach(made.plan, made.steps->value(), state);
         site.judge(made.plan, made.steps->value());
         made.pace = Pace::of(made.steps->value(), request.times);

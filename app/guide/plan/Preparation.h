@@ -5,6 +5,7 @@
 #include "audit/HostAnswers.h"
 #include "diagnosis/HistoryEvent.h"
 #include "guide/plan/Pace.h"
+#include "guide/plan/PatchContents.h"
 #include "guide/plan/Plan.h"
 #include "guide/plan/PlanQuestions.h"
 #include "guide/plan/PlanTasks.h"
@@ -65,6 +66,8 @@ struct Preparation
     std::vector<SiteFact> site;
     Pace pace;
     std::vector<VersionOffer> versions;
+    PatchContents patches;
+    std::vector<PlanStage> wholeWay; ///< to the recommended version, if this plan is the first of several stages
     std::vector<Check> checks;
     Plan::Decision decision = Plan::Decision::Go; ///< of the plan and the checks together
     /// The steps of the first stage, even if the decision is to refuse. Never null.

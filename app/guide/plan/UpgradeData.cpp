@@ -55,7 +55,15 @@ QMap<QString, QString> UpgradeData::downloadValues(const Version &version, const
     const Release *row = release(version);
     if (row && row->described == version && row->sha256.contains(edition))
         values.insert(u"sha256"_s, row->sha256.value(edition));
+    if (const QString key = downloads.value(u"fingerprint"_s); !key.isEmpty())
+        values.insert(u"fingerprint"_s, key.toUpper().remove(u' '));
     return values;
+}
+
+const QStringList &PatchStatement::severities()
+{
+    static const QStringList names{u"none"_s, u"low"_s, u"medium"_s, u"high"_s, u"critical"_s};
+    return names;
 }
 
 QString upgradeDataFolder()

@@ -56,6 +56,19 @@ struct Release
     bool operator==(const Release &) const = default;
 };
 
+/// What the vendor's changelog says of one patch.
+struct PatchStatement
+{
+    enum class Severity { None, Low, Medium, High, Critical };
+    /// Their names in the data and in JSON, in the same order.
+    static const QStringList &severities();
+
+    Version version;
+    QDate released;
+    Severity security = Severity::None; ///< of its worst security fix
+    bool keepsSchema = false;           ///< false also where the changelog does not say
+};
+
 /// What an upgrade from one version to another changes or needs.
 struct UpgradeNote
 {
@@ -156,6 +169,7 @@ struct UpgradeData
     std::vector<Release> releases;  ///< ascending; empty: the product has stops instead
     std::vector<Version> upcoming;  ///< announced on that date, ascending
     std::vector<Version> cancelled; ///< releases that never came out
+    std::vector<PatchStatement> patchStatements;
     std::vector<RequiredStop> stops;
     std::vector<Release>
         patches; ///< instead of `releases`, where there are stops; without dates unless a feed has them
@@ -168,9 +182,9 @@ struct UpgradeData
     std::vector<UpgradeNote> changelog;       ///< what the changelogs say and the upgrade notes do not
     std::optional<Version> notesCompleteFrom; ///< an upgrade from below may lack notes
     std::optional<Version> locksCompleteFrom; ///< one from below may run migrations that have no note
-    QMap<QString, QString> downloads;         ///< by edition, with `{version}`; and `signingKey`
-    QMap<QString, QString> questions;         ///< by Condition::text; "yes" means that the condition holds
-    QStringList bundledPlugins;               ///< those that are upgraded together with the server
+    QMap<QString, QString> downloads; ///< by edition, with `{version}`; and any `fingerprint` of a new signing key
+    QMap<QString, QString> questions; ///< by Condition::text; "yes" means that the condition holds
+    QStringList bundledPlugins;       ///< those that are upgraded together with the server
 
     /// `releases` or `patches`, whichever the product has.
     std::vector<Release> &lines() { return stops.empty() ? releases : patches; }

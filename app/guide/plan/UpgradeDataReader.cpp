@@ -170,6 +170,13 @@ Release readRelease(const Field &row)
     return release;
 }
 
+PatchStatement readPatchStatement(const Field &row)
+{
+    return {row.at("version"_L1).version(), row.at("released"_L1).date(),
+            static_cast<PatchStatement::Severity>(row.at("security"_L1).choice(PatchStatement::severities())),
+            row.at("keepsSchema"_L1).flag()};
+}
+
 /// Notes on a stretch of versions have neither line nor patch.
 UpgradeNote readNote(const Field &row)
 {
@@ -298,6 +305,7 @@ Result<UpgradeData> parseUpgradeData(const QByteArray &json)
     data.releases = root.at("releases"_L1).rows(readRelease);
     data.upcoming = root.at("upcoming"_L1).rows<Version>([](const Field &row) { return row.at("minor"_L1).minor(); });
     data.cancelled = root.at("neverReleased"_L1).rows(readMinor);
+    data.patchStatements = root.at("patchStatements"_L1).rows(readPatchStatement);
     data.stops = root.at("stops"_L1).rows(readStop);
     data.patches = readPatches(root);
     data.lastMinors = root.at("lastMinors"_L1).rows(readMinor);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/VersionOffers.h"
 
+#include "guide/plan/Preparation.h"
 #include "health/wording/Phrases.h"
 
 #include <algorithm>
@@ -42,6 +43,18 @@ std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &
         offers.push_back({*each, &*each == best, text, rolledBackAt});
     }
     return offers;
+}
+
+std::vector<PlanStage> recommendedWay(const UpgradeData &data, PlanInput input)
+{
+    const std::vector<VersionOffer> offers =
+        versionOffers(data, runningVersion(input).value_or(Version()), input.today);
+    const auto best = std::ranges::find_if(offers, &VersionOffer::isRecommended);
+    if (best == offers.end())
+        return {};
+    input.to = best->release.latest;
+    const std::vector<PlanStage> path = makePlan(input, data).path;
+    return path.empty() ? std::vector<PlanStage>{{input.to}} : path;
 }
 
 std::optional<Version> nextRelease(const UpgradeData &data, const Version &running)

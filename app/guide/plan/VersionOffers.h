@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/plan/UpgradeData.h"
+#include "guide/plan/Plan.h"
 #include "guide/procedure/GuideText.h"
 #include "health/wording/Wording.h"
 
@@ -32,6 +32,8 @@ struct VersionOffer
 std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &running, const QDate &today,
                                         const Wording &wording = Wording(),
                                         const std::vector<PastRollback> &rollbacks = {});
+/// The stages that lead to the recommended version; `input.to` is ignored. Empty if none is recommended.
+std::vector<PlanStage> recommendedWay(const UpgradeData &data, PlanInput input);
 /// For products whose data has no support dates: the release after the running one, which is within reach with or
 /// without downtime.
 std::optional<Version> nextRelease(const UpgradeData &data, const Version &running);

@@ -36,17 +36,42 @@ protected:
 
 TEST_F(PlanOutlines, OpenWithThreeAnswers)
 {
-    EXPECT_THAT(
-        page(prepared()),
-        testing::ContainsRegex(
-            "^Upgrade[^\n]*\nUsers may be cut off while[^\n]*\n *Some requests can fail[^\n]*\nIt takes at least 6 "
-            "min.\n[^\n]*\nIt can be rolled back, but a"));
-    EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s)), HasSubstr("11.7.13\nThere will be downtime"));
+    EXPECT_THAT(page(prepared()),
+                testing::ContainsRegex("^Upgrade[^\n]*\nThis brings[^\n]*\nUsers may be cut off while[^\n]*\n *Some "
+                                       "requests can fail[^\n]*\nIt takes at least 6 "
+                                       "min.\n[^\n]*\nIt can be rolled back, but a"));
+    EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s)), HasSubstr(".\nThere will be downtime"));
     EXPECT_THAT(page(prepared(u"restart"_s)), HasSubstr("nothing to undo"));
     EXPECT_THAT(page(prepared(u"remove-node"_s)), HasSubstr("rolled back step by step"));
     const Preparation made = prepared();
     EXPECT_EQ(toJson(made, outlineOf(made, {}))[u"minutes"].toInt(), 6) << "as it says";
     EXPECT_EQ(toJson(made, outlineOf(made, {.soak = std::chrono::minutes(30)}))[u"minutes"].toInt(), 90);
+}
+
+TEST_F(PlanOutlines, SayWhatAPatchFixesAndWhetherItMigrates)
+{
+    EXPECT_THAT(page(prepared(u"upgrade"_s, u"11.7.12"_s)),
+                testing::AllOf(HasSubstr("security fixes of 1 release. The worst of them is rated"),
+                               HasSubstr("name no migration"), HasSubstr("the database does not change")));
+    EXPECT_THAT(page(prepared(u"upgrade"_s, u"11.7.8"_s)),
+                testing::AllOf(HasSubstr("The migrations of 11.7.11 come on top"), Not(HasSubstr("does not change"))));
+}
+
+TEST(PatchContentsOfAWay, WhatIsNotListedIsUnknown)
+{
+    const auto security = [](const QString &from, const QString &to) {
+        return PatchContents::between(mattermost(), version(from), version(to)).securityJson();
+    };
+    const auto known = [](int releases, const QJsonValue &highest, bool isComplete) {
+        return QJsonValue(QJsonObject{{u"releases"_s, releases}, {u"highest"_s, highest}, {u"complete"_s, isComplete}});
+    };
+    EXPECT_EQ(security(u"10.11.24"_s, u"10.11.26"_s), known(1, u"high"_s, true));
+    EXPECT_EQ(security(u"10.11.24"_s, u"10.11.25"_s), known(0, {}, true));
+    EXPECT_EQ(security(u"12.0.0"_s, u"12.0.2"_s), known(1, u"medium"_s, false));
+    EXPECT_TRUE(security(u"12.0.1"_s, u"12.0.2"_s).isNull());
+    EXPECT_TRUE(security(u"6.6.0"_s, u"7.1.9"_s).isNull());
+    EXPECT_TRUE(security(u"11.11.1"_s, u"12.0.0"_s).isNull()) << "11.11.2 came out after it";
+    EXPECT_FALSE(PatchContents::between(mattermost(), {9, 5, 6}, {9, 5, 7}).keepsSchema) << "it widens a column";
 }
 
 TEST_F(PlanOutlines, NothingThatCutsUsersOffIsCalledRolling)
@@ -153,7 +178,7 @@ TEST(VersionOffers, RecommendASupportedRelease)
     EXPECT_EQ(recommended(u"11.9.0"_s, today), "12.1.0, end of support unknown (recommended)");
     EXPECT_THAT(recommended(u"10.11.15"_s, QDate(2027, 5, 16)), Not(HasSubstr("11.7")));
     EXPECT_EQ(versionOffers(mattermost(), version(u"10.11.15"_s), today).back().text,
-              u"10.11.24, support ended 2026-08-15"_s);
+              u"10.11.26, support ended 2026-08-15"_s);
 }
 
 } // namespace

@@ -62,7 +62,7 @@ TEST(Plan, RollingGoesOneReleaseAtATimeOrOverExtendedOnes)
     EXPECT_THAT(codes(extended.reasons), Contains(u"plan.extended_together"_s));
     EXPECT_EQ(path(extended), QStringList{u"11.7.9"_s});
     EXPECT_EQ(path(planned(upgrade({u"9.11.18"_s}, u"11.8.5"_s))),
-              (QStringList{u"10.5.14"_s, u"10.11.24"_s, u"11.7.13"_s, u"11.8.5"_s}));
+              (QStringList{u"10.5.14"_s, u"10.11.26"_s, u"11.7.13"_s, u"11.8.5"_s}));
 }
 
 TEST(Plan, StopsAtEachExtendedRelease)
@@ -70,7 +70,7 @@ TEST(Plan, StopsAtEachExtendedRelease)
     const Plan plan = planned(withInterruption(upgrade({u"9.5.14"_s}, u"11.8.5"_s)));
     EXPECT_EQ(plan.decision, Decision::Warn);
     EXPECT_THAT(codes(plan.reasons), Contains(u"plan.passes_extended_release"_s));
-    EXPECT_EQ(path(plan), (QStringList{u"9.11.18"_s, u"10.5.14"_s, u"10.11.24"_s, u"11.7.13"_s, u"11.8.5"_s}));
+    EXPECT_EQ(path(plan), (QStringList{u"9.11.18"_s, u"10.5.14"_s, u"10.11.26"_s, u"11.7.13"_s, u"11.8.5"_s}));
     EXPECT_EQ(path(planned(withInterruption(upgrade({u"5.27.1"_s}, u"7.8.15"_s)))),
               (QStringList{u"5.37.10"_s, u"7.1.9"_s, u"7.8.15"_s}));
 }
@@ -169,7 +169,7 @@ TEST(Plan, MySqlEndsBefore11)
     const Plan plan = planned(input);
     EXPECT_EQ(plan.decision, Decision::Refuse);
     EXPECT_THAT(codes(plan.reasons), Contains(u"plan.mysql"_s));
-    EXPECT_EQ(path(plan), QStringList{u"10.11.24"_s});
+    EXPECT_EQ(path(plan), QStringList{u"10.11.26"_s});
     // PostgreSQL's age is no question here.
     EXPECT_THAT(codes(plan.reasons), Not(Contains(u"plan.minimum"_s)));
 }
@@ -241,12 +241,12 @@ TEST(Plan, SaysWhatFailsWhileTwoVersionsRun)
 TEST(Plan, EachNoteNamesTheStageThatBringsIt)
 {
     const Plan plan = planned(withInterruption(upgrade({u"10.5.14"_s}, u"11.7.9"_s)));
-    ASSERT_EQ(path(plan), (QStringList{u"10.11.24"_s, u"11.7.9"_s}));
+    ASSERT_EQ(path(plan), (QStringList{u"10.11.26"_s, u"11.7.9"_s}));
     for (const PlanNote &row : plan.notes) {
         if (row.note.id == u"postgres-14")
             EXPECT_EQ(row.stage.toString(), u"11.7.9"_s);
         if (row.note.id == u"postgres-13" || row.note.id == u"threadmemberships-cleanup")
-            EXPECT_EQ(row.stage.toString(), u"10.11.24"_s);
+            EXPECT_EQ(row.stage.toString(), u"10.11.26"_s);
     }
 }
 

@@ -85,6 +85,22 @@ TEST(GuideDraftOfManyNodes, CannotBeStartedBeforeItsChecksAndStepsAreThere)
     EXPECT_EQ(draft.steps()->procedure, u"restart"_s);
 }
 
+TEST_F(GuideDraftTest, ASiteFarBehindBeginsWithItsFirstStageAndThenGetsTheNext)
+{
+    const auto reach = [this](const QString &version) {
+        for (int node = 0; node < 3; ++node)
+            run(node, version);
+        draft.setState(key, cluster.state());
+    };
+    reach(u"9.11.18"_s);
+    EXPECT_EQ(draft.request().to, u"10.5.14"_s);
+    EXPECT_NE(draft.plan()->decision, Plan::Decision::Refuse);
+    EXPECT_THAT(section(u"purpose"_s).rows.at(0).text.toStdString(), testing::HasSubstr("stage 1 of 3"));
+    draft.setVersion(u"10.5.14"_s);
+    reach(u"10.5.14"_s);
+    EXPECT_EQ(draft.request().to, u"10.11.26"_s);
+}
+
 TEST_F(GuideDraftTest, ProposesTheNewestExtendedReleaseAndPlansIt)
 {
     ASSERT_TRUE(draft.plan());
