@@ -244,10 +244,17 @@ class Scenes:
 
     def test_behind_haproxy_with_a_reload_and_a_signature(self):
         self.open(start_haproxy)
-        shutil.rmtree(self.desktop.home / '.local/share/rollcall/upgrade')
         shell(f"""mkdir -m 700 keys; export GNUPGHOME=$PWD/keys
             gpg --batch --passphrase '' --quick-generate-key vendor ed25519
-            gpg --armor --export >pubkey.gpg; gpg --detach-sign {TARBALL}; gpgconf --kill all""", cwd=self.site.shared)
+            gpg --armor --export >pubkey.gpg; gpg --detach-sign {TARBALL}
+            gpg --with-colons --fingerprint | awk -F: '/^fpr/ {{ printf "%s", $10; exit }}' >fingerprint
+            gpgconf --kill all""", cwd=self.site.shared)
+        file = self.desktop.home / '.local/share/rollcall/upgrade/mattermost.json'
+        data = json.loads(file.read_text())
+        data['downloads']['fingerprint'] = (self.site.shared / 'fingerprint').read_text()
+        for row in data['releases']:
+            row.pop('sha256', None)
+        file.write_text(json.dumps(data))
         guide = self.upgrade()
         guide.walk(r'\] Stop Mattermost on node1')
         self.assertIn('Good signature', guide.text)

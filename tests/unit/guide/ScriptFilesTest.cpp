@@ -46,6 +46,29 @@ TEST(ScriptFiles, AValueStaysText)
     EXPECT_EQ(QDir(bench.path({})).entryList({u"a '$(touch mark)'*.part"_s}).size(), 1);
 }
 
+TEST(ScriptFiles, OnlyThePinnedKeyVouchesForADownload)
+{
+    CommandBench bench;
+    bench.program(u"wget"_s, "cp \"$ROOT/mirror/${2##*/}\" \"$(echo \"$4\" | sed 's,^-$,/dev/stdout,')\"\n");
+    const QString fingerprint = bench.run(uR"(set -e; mkdir -m 700 .gnupg; cd mirror; echo program >release.tgz
+        trap 'gpgconf --kill all' EXIT
+        gpg --batch --passphrase '' --quick-generate-key vendor ed25519 2>/dev/null
+        gpg --armor --export >pubkey.gpg; gpg --detach-sign release.tgz 2>/dev/null
+        gpg --with-colons --fingerprint 2>/dev/null | awk -F: '/^fpr/ { printf "%s", $10; exit }')"_s);
+    const auto remains = [&bench](const QByteArray &download, const QString &pinned) {
+        bench.write(u"down/release.tgz"_s, download);
+        const QMap<QString, QString> values{
+            {u"downloadFolder"_s, bench.path(u"down"_s)}, {u"tar"_s, u"release.tgz"_s}, {u"fingerprint"_s, pinned}};
+        const QString output = bench.run(scriptCommand(u"mattermost/upgrade/check-signature.sh"_s,
+                                                       [&](const QString &name) { return values.value(name); }));
+        return bench.content(u"down/release.tgz"_s) == download && !output.contains(u"could not be verified");
+    };
+    EXPECT_TRUE(remains("program\n", fingerprint));
+    bench.m_mayFail = true;
+    EXPECT_FALSE(remains("changed\n", fingerprint));
+    EXPECT_FALSE(remains("program\n", QString(40, u'A'))) << "the site serves another key, and a signature by it";
+}
+
 TEST(ScriptFiles, PastedTogetherTheyStopAtTheFirstFailure)
 {
     CommandBench bench;
