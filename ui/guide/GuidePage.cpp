@@ -309,8 +309,9 @@ void GuidePage::showControls()
     const bool canGoBack = running && running->canRollBack();
     m_rollBack->setVisible(isUnderWay || canGoBack);
     m_rollBack->setEnabled(canGoBack);
-    setButtonRole(m_rollBack, (isUnderWay || canGoBack) && guide_sections::leadsBack(*running) ? ButtonRole::Primary
-                                                                                               : ButtonRole::Plain);
+    const bool leadsBack = (isUnderWay || canGoBack) && guide_sections::leadsBack(*running);
+    setButtonRole(m_rollBack, leadsBack ? ButtonRole::Primary : ButtonRole::Plain);
+    setButtonRole(m_close, leadsBack ? ButtonRole::Plain : ButtonRole::Primary);
     if (!isUnderWay)
         m_side->hide();
     m_export->setVisible(isOpen && !isUnderWay);
@@ -496,7 +497,8 @@ void GuidePage::showStep()
 void GuidePage::showReport(const GuideController &session)
 {
     m_export->setToolTip(tr("The report as HTML, or as JSON if the file's name ends in .json"));
-    guide_sections::GuideReport report = guide_sections::report(session.rollout(), m_guide.utc());
+    guide_sections::GuideReport report =
+        guide_sections::report(session.rollout(), m_guide.utc(), m_guide.isRehearsal(m_cluster));
     setSummary(report.summary);
     m_sheet->setSections(std::move(report.sections));
 }

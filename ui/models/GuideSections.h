@@ -61,7 +61,7 @@ struct GuideReport
     std::vector<GuideSection> sections = {};
 };
 /// After the end. Action: `restore`; the row is a dump.
-GuideReport report(const Rollout &rollout, const QDateTime &utc);
+GuideReport report(const Rollout &rollout, const QDateTime &utc, bool isRehearsal = false);
 
 /// Whether a hold has drained its node, and the choice is between going on and rolling back.
 bool asksWhetherFixed(const Rollout &rollout);

@@ -310,12 +310,14 @@ std::vector<GuideSection> step(const Rollout &rollout, TimePoint now, bool isRun
     return sections;
 }
 
-GuideReport report(const Rollout &rollout, const QDateTime &utc)
+GuideReport report(const Rollout &rollout, const QDateTime &utc, bool isRehearsal)
 {
-    static constexpr std::array Marks{GuideMark::Good, GuideMark::Unknown, GuideMark::Warning, GuideMark::Bad,
-                                      GuideMark::Waiting};
+    static constexpr std::array Marks{GuideMark::Good, GuideMark::Unknown, GuideMark::Warning,
+                                      GuideMark::Bad,  GuideMark::Waiting, GuideMark::Warning};
     const RolloutState &state = rollout.state();
-    const ReportOutline outline = outlineOf(state, outlineOptions(rollout, utc));
+    ReportOutline::Options options = outlineOptions(rollout, utc);
+    options.isRehearsal = isRehearsal;
+    const ReportOutline outline = outlineOf(state, options);
     GuideReport report{
         {Marks.at(static_cast<std::size_t>(outline.verdict)), outline.headline, guide_words::text(state.plan->title)}};
     std::ranges::transform(outline.sections, std::back_inserter(report.sections), sectionOf);

@@ -8,6 +8,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/RunProofs.h"
+#include "guide/soak/Hold.h"
 #include "health/wording/Phrases.h"
 
 namespace rollcall {
@@ -92,9 +93,11 @@ private:
             return {Aborted,
                     say(m_state.abortReason.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Aborted at {time}.")
                                                       : QT_TRANSLATE_NOOP("Wording", "Aborted at {time}: {why}"))};
+        if (m_state.plan->isRollback())
+            return {RolledBack, rollbackHeadline()};
         if (!m_state.overrides.empty())
             return {Overridden, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}, with overridden conditions."))};
-        if (m_test && !m_state.plan->isRollback())
+        if (m_test)
             return {m_test->outcome == PluginCalls::Outcome::Released ? Held : Unproven,
                     m_test->headline().in(m_language)};
         if (!uncheckedOf(m_state).empty())
@@ -104,6 +107,24 @@ private:
             return {Unproven,
                     say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. At least one comparison was inconclusive."))};
         return {Held, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Every condition held."))};
+    }
+
+    /// Names a reason only if the guide saw one. People also roll back for reasons of their own.
+    QString rollbackHeadline() const
+    {
+        const char *text =
+            !m_state.overrides.empty()
+                ? QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}, with overridden conditions.")
+            : !uncheckedOf(m_state).empty()
+                ? QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}. Some conditions could not be checked.")
+                : QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}.");
+        const QString headline = m_phrases.say({text}, {{"time", time(m_state.endedAt)}});
+        const QJsonObject hold = priorAccountOf(*m_state.plan).value(u"hold").toObject();
+        if (hold.isEmpty())
+            return headline;
+        return headline + u' ' +
+               m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The change had been put on hold: {reason}")},
+                             {{"reason", soak::reasonOf(hold).in(m_language)}});
     }
 
     Section pluginTest() const
@@ -190,10 +211,13 @@ private:
             const QString detail = m_phrases.say(
                 {QT_TRANSLATE_NOOP("Wording", "By {who} at {time}")},
                 {{"who", Wording::plain(statement->second.by, 80)}, {"time", time(statement->second.utc)}});
-            section.lines.push_back({{conditionText(*gate, m_language), {detail}, Tone::Good}});
+            section.lines.push_back({{conditionText(*gate, m_language),
+                                      m_options.isRehearsal ? QStringList() : QStringList{detail}, Tone::Good}});
         }
         section.heading =
-            counted(QT_TRANSLATE_NOOP("Wording", "Confirmed by people, not proven ({count})"), section.lines.size());
+            counted(m_options.isRehearsal ? QT_TRANSLATE_NOOP("Wording", "Acted out ({count})")
+                                          : QT_TRANSLATE_NOOP("Wording", "Confirmed by people, not proven ({count})"),
+                    section.lines.size());
         return section;
     }
 

@@ -10,7 +10,7 @@ namespace rollcall {
 /// How a procedure ended, for the window, the terminal and the export alike.
 struct ReportOutline
 {
-    enum class Verdict { Held, Unproven, Overridden, Aborted, Unfinished };
+    enum class Verdict { Held, Unproven, Overridden, Aborted, Unfinished, RolledBack };
     struct Line : PlanOutline::Line
     {
         QString brief = {}; ///< English, for the terminal, which prints no headings; empty: the text is enough
@@ -29,6 +29,7 @@ struct ReportOutline
         /// Null: it may have been rolled back since, so nothing is said to be left to undo.
         const Rollout *current = nullptr;
         std::function<QString(const QDateTime &)> time = {}; ///< empty: in UTC
+        bool isRehearsal = false;
     };
 
     Verdict verdict = Verdict::Unfinished;

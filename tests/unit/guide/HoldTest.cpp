@@ -4,6 +4,7 @@
 #include "guide/soak/Hold.h"
 #include "RolloutBench.h"
 #include "guide/plan/PlanTasks.h"
+#include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/SoakWording.h"
@@ -194,6 +195,9 @@ TEST_F(OnHold, TheWayBackPutsNoBrokenNodeIntoTheProxy)
         EXPECT_FALSE(cluster.nodes[0].isInProxy && isUpgraded(cluster.nodes[0]));
     };
     EXPECT_TRUE(run());
+    const ReportOutline end = outlineOf(rollout->state(), {});
+    EXPECT_EQ(end.verdict, ReportOutline::Verdict::RolledBack);
+    EXPECT_THAT(end.headline.toStdString(), testing::ContainsRegex("^Rolled back at .*on hold: Uploads fail on app1"));
 }
 
 TEST_F(OnHold, TheRollbackDoesNotBlameTheOldVersionForWhatWasLogged)
