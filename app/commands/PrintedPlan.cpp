@@ -8,10 +8,12 @@
 #include "guide/plan/PlanPage.h"
 #include "guide/plan/TrialInputs.h"
 #include "guide/procedure/Script.h"
+#include "health/wording/Phrases.h"
 #include "platform/Streams.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <map>
 
 namespace rollcall {
 
@@ -73,25 +75,76 @@ QString preflightText(const std::vector<Check> &preflight, const std::vector<Che
                              : u"\nPre-flight: %1 of %2 checks passed\n"_s.arg(passed).arg(preflight.size()) + text;
 }
 
-QString stepsText(const ProcedurePlan &plan, bool isDetailed, bool isOnScreen)
+/// Steps that follow each other, and do on other nodes what earlier ones did.
+struct Repetition
 {
-    // On a screen, the commands would push the plan out of sight. Scripts read them, one to a line.
-    const bool showsCommands = isDetailed || !isOnScreen;
-    QString text = u"\nSteps\n"_s;
-    int number = 0;
-    bool usesAws = false;
-    for (const ProcedureStep &step : plan.steps) {
-        text += u"%1. %2\n"_s.arg(++number, 3).arg(step.title.english());
-        if (isDetailed && step.isByHand) // its commands may be only a part of the work
-            text += u"     %1\n"_s.arg(step.why.english());
-        for (const ProcedureCommand &command : step.commands) {
-            usesAws = usesAws || command.run.startsWith("aws "_L1);
-            if (showsCommands && !isDetailed)
-                text += u"       %1$ %2\n"_s.arg(command.host, command.run);
+    std::size_t first = 0; ///< as an index
+    std::size_t count = 0;
+    QStringList originals = {}; ///< the earlier steps' numbers
+    QStringList nodes = {};
+};
+
+/// By the index of their first step.
+std::map<std::size_t, Repetition> repetitionsOf(const ProcedurePlan &plan)
+{
+    std::map<std::pair<QString, QString>, std::size_t> firsts;
+    std::vector<Repetition> ofOneNode;
+    for (std::size_t index = 0; index < plan.steps.size(); ++index) {
+        const ProcedureStep &step = plan.steps[index];
+        if (step.nodes.size() != 1 || !step.id.startsWith(QString(step.nodes.front() + u'.')))
+            continue;
+        const auto [original, isNew] = firsts.try_emplace({step.id.section(u'.', -1), step.title.text}, index);
+        if (isNew)
+            continue;
+        if (ofOneNode.empty() || ofOneNode.back().nodes != step.nodes ||
+            ofOneNode.back().first + ofOneNode.back().count != index)
+            ofOneNode.push_back({.first = index, .nodes = step.nodes});
+        ++ofOneNode.back().count;
+        ofOneNode.back().originals << QString::number(original->second + 1);
+    }
+    std::map<std::size_t, Repetition> all;
+    for (const Repetition &each : ofOneNode) {
+        Repetition *last = all.empty() ? nullptr : &all.rbegin()->second;
+        if (last && last->originals == each.originals && last->first + last->count == each.first) {
+            last->count += each.count;
+            last->nodes += each.nodes;
+        } else {
+            all.emplace(each.first, each);
         }
-        for (const QString &line : isDetailed ? commandLines(step.commands) : QStringList())
+    }
+    std::erase_if(all, [](const auto &each) { return each.second.count < 2; });
+    return all;
+}
+
+QString stepsText(const ProcedurePlan &plan, bool isDetailed)
+{
+    const Wording english;
+    const Phrases phrases(english.language(), nullptr);
+    const std::map<std::size_t, Repetition> repetitions = isDetailed ? decltype(repetitions)() : repetitionsOf(plan);
+    QString text = u"\nSteps\n"_s;
+    bool usesAws = false;
+    for (std::size_t index = 0; index < plan.steps.size(); ++index) {
+        if (const auto found = repetitions.find(index); found != repetitions.end()) {
+            const Repetition &again = found->second;
+            text += u"%1 to %2. On %4, repeat %3\n"_s.arg(index + 1, 3)
+                        .arg(index + again.count)
+                        .arg(phrases.list(again.originals, 20), again.nodes.size() > 5
+                                                                    ? u"each of "_s + phrases.list(again.nodes)
+                                                                    : again.nodes.join(u" and then "_s));
+            index += again.count - 1;
+            continue;
+        }
+        const ProcedureStep &step = plan.steps[index];
+        text += u"%1. %2\n"_s.arg(index + 1, 3).arg(step.title.english());
+        for (const ProcedureCommand &command : step.commands)
+            usesAws = usesAws || command.run.startsWith("aws "_L1);
+        if (!isDetailed)
+            continue;
+        if (step.isByHand) // its commands may be only a part of the work
+            text += u"     %1\n"_s.arg(step.why.english());
+        for (const QString &line : commandLines(step.commands))
             text += u"       %1\n"_s.arg(line);
-        if (showsCommands && !step.request.isEmpty())
+        if (!step.request.isEmpty())
             text += u"     to send: %1\n"_s.arg(step.request.english());
     }
     if (usesAws)
@@ -115,8 +168,7 @@ QByteArray printedPlanJson(const Preparation &prepared, const PlanOutline &outli
 QString printedPlanText(const Preparation &prepared, const PlanOutline &outline, const ProcedurePlan *steps,
                         bool isDetailed, bool runs)
 {
-    const bool isOnScreen = streams::isTerminal(streams::Out);
-    const bool isFolded = isOnScreen && !isDetailed && prepared.hasUpgradePlan;
+    const bool isFolded = streams::isTerminal(streams::Out) && !isDetailed && prepared.hasUpgradePlan;
     PlanOutline shown = outline;
     if (isDetailed && !prepared.plan.trial && !outline.answers.empty())
         std::ranges::move(trialCommandLines(prepared), std::back_inserter(shown.trial.lines));
@@ -126,8 +178,8 @@ QString printedPlanText(const Preparation &prepared, const PlanOutline &outline,
         text += printedChosenText(*prepared.cleanUp);
     if (!findReason(prepared.plan, PlanReason::Kind::NothingToDo))
         text += preflightText(prepared.checks, outline.checks, isFolded);
-    if (steps && !isFolded && !runs)
-        text += stepsText(*steps, isDetailed, isOnScreen);
+    if (steps && !runs)
+        text += stepsText(*steps, isDetailed);
     return text;
 }
 

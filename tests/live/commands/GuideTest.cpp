@@ -58,6 +58,33 @@ TEST(GuideCommand, RefusesToDrainTheLastNodeThatServes)
                 testing::HasSubstr("no other node can take the users of node1"));
 }
 
+TEST(GuideCommand, AnnouncesDowntimeForARestartOfTheLastNodeThatServes)
+{
+    VirtualCommand last(u"guide --demo --fault node-crash:node2 --fault node-crash:node3 restart node1"_s.split(u' '));
+    last.status();
+    EXPECT_THAT(last.out.toStdString(), testing::HasSubstr("Expect downtime: no other node stands in for node1."));
+}
+
+TEST(GuideCommand, WarnsThatALeakingServerStopsSlowly)
+{
+    VirtualDemo demo(u"goroutine-leak:node1"_s, {.load = 30});
+    demo.runUntil(std::chrono::minutes(5), [] { return false; });
+    VirtualCommand plan(
+        demo, demo.http,
+        {u"guide"_s, demo.file(), u"disable-plugin"_s, u"zoom"_s, u"--strategy=file-and-restart"_s, u"--trust"_s});
+    EXPECT_LT(plan.status(), 3) << plan.errors.toStdString();
+    EXPECT_THAT(plan.out.toStdString(), testing::HasSubstr("may not stop until it is killed"));
+}
+
+TEST(GuideCommand, ThePlanOfAPatchSaysEachStepOnceAndFitsSixtyLines)
+{
+    VirtualCommand plan(u"guide --demo upgrade --to 11.7.13"_s.split(u' '));
+    EXPECT_EQ(plan.status(), 1);
+    EXPECT_LE(plan.out.count('\n'), 60);
+    EXPECT_EQ(plan.out.count("Stop Mattermost on"), 1);
+    EXPECT_THAT(plan.out.toStdString(), testing::HasSubstr("On node2 and then node3, repeat"));
+}
+
 TEST(GuideCommand, AsksForTheDatabasesVersionOnlyIfItIsNotKnown)
 {
     const PingCluster cluster("10.11.15", 2);

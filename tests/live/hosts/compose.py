@@ -77,8 +77,9 @@ class Scenes:
             sed -i 's/"}}/", environment: [MM_SERVICESETTINGS_SITEURL, MM_TEAMSETTINGS_SITENAME]}}/' compose.yml""")
         for key, output in (('ServiceSettings.SiteURL', ['MM_SERVICESETTINGS_SITEURL:', f'{FOLDER}/.env']),
                             ('TeamSettings.SiteName', [])):
-            plan = self.desktop.output(self.desktop.program, 'guide', self.site.file, 'config-change', key)
-            command = re.search(r'node1\$ (c=.*)', plan)[1]
+            plan = self.desktop.output(self.desktop.program, 'guide', self.site.file, 'config-change', key, '--json')
+            command = next(each for step in json.loads(plan)['steps'] for each in step['commands']
+                           if each.startswith('c='))
             printed = node.run('sudo() { "/usr/local/bin/$@"; }; sudoedit() { echo "$1"; }; ' + command)
             self.assertEqual([line.strip() for line in printed.splitlines()], output)
 
