@@ -3192,6 +3192,33 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>GuidePlugins</name>
+    <message>
+        <source>Enabled plugins</source>
+        <translation>Aktivierte Plugins</translation>
+    </message>
+    <message>
+        <source>Which plugin holds the goroutines?</source>
+        <translation>Welches Plugin hält die Goroutinen fest?</translation>
+    </message>
+    <message>
+        <source>They wait in %1, and their stacks do not name the plugin. Test one at a time.</source>
+        <translation>Sie warten in %1, und ihre Stacks nennen das Plugin nicht. Testen Sie eines nach dem anderen.</translation>
+    </message>
+    <message>
+        <source>chosen</source>
+        <translation>ausgewählt</translation>
+    </message>
+    <message>
+        <source>Choose This One</source>
+        <translation>Dieses wählen</translation>
+    </message>
+    <message>
+        <source>Test %1…</source>
+        <translation>%1 testen…</translation>
+    </message>
+</context>
+<context>
     <name>GuideProgress</name>
     <message>
         <source>Done.</source>
@@ -3877,6 +3904,26 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Put a node back into the proxy</source>
         <translation>Knoten wieder in den Proxy aufnehmen</translation>
+    </message>
+    <message>
+        <source>Disable a plugin</source>
+        <translation>Ein Plugin deaktivieren</translation>
+    </message>
+    <message>
+        <source>Through the API</source>
+        <translation>Über die API</translation>
+    </message>
+    <message>
+        <source>By hand, in the System Console</source>
+        <translation>Von Hand, in der System Console</translation>
+    </message>
+    <message>
+        <source>In the file, with a reload</source>
+        <translation>In der Datei, mit Neuladen</translation>
+    </message>
+    <message>
+        <source>In the file, with a restart</source>
+        <translation>In der Datei, mit Neustart</translation>
     </message>
 </context>
 <context>
@@ -4684,6 +4731,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Start…</source>
         <translation>Starten…</translation>
+    </message>
+    <message>
+        <source>Find the Plugin…</source>
+        <translation>Plugin finden…</translation>
     </message>
 </context>
 <context>
@@ -7377,10 +7428,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>If not, see whether the canary&apos;s user may still write to its channel, and whether that is archived.</source>
         <translation>Wenn nicht, prüfen Sie, ob der Benutzer des Canary noch in seinen Kanal schreiben darf und ob der archiviert ist.</translation>
-    </message>
-    <message>
-        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
-        <translation>Nehmen Sie den Knoten aus dem Proxy, und starten Sie ihn dann neu: seine Benutzer verbinden sich anderswo.</translation>
     </message>
     <message>
         <source>If all that is well, restart the nodes of the smaller side, one after the other: they join anew.</source>
@@ -13710,10 +13757,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>A stuck hub does not recover without a restart. Send the dump to the vendor.</source>
         <translation>Ein hängender Hub erholt sich nicht ohne Neustart. Senden Sie den Dump an den Hersteller.</translation>
-    </message>
-    <message>
-        <source>Disable the plugins that use this hook, one at a time, until the goroutines drop. The stacks name the hook, but not the plugin.</source>
-        <translation>Deaktivieren Sie nacheinander die Plugins, die diesen Hook nutzen, bis die Zahl der Goroutinen sinkt. Die Stacks nennen den Hook, aber nicht das Plugin.</translation>
     </message>
     <message>
         <source>End the lock or the slow queries that hold the connections. Enlarge the pool only if the database has capacity to spare.</source>
@@ -21311,6 +21354,348 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>the disk of {path} on {nodes} is full</source>
         <translation>die Platte von {path} auf {nodes} ist voll</translation>
     </message>
+    <message>
+        <source>Plugin disabled</source>
+        <translation>Plugin deaktiviert</translation>
+    </message>
+    <message>
+        <source>Plugin enabled</source>
+        <translation>Plugin aktiviert</translation>
+    </message>
+    <message>
+        <source>Goroutines counted</source>
+        <translation>Goroutinen gezählt</translation>
+    </message>
+    <message>
+        <source>Goroutines counted again</source>
+        <translation>Goroutinen erneut gezählt</translation>
+    </message>
+    <message>
+        <source>The plugins of {nodes} have not been read since.</source>
+        <translation>Die Plugins von {nodes} wurden seitdem nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>{plugin} is not installed on {nodes}.</source>
+        <translation>{plugin} ist auf {nodes} nicht installiert.</translation>
+    </message>
+    <message>
+        <source>{plugin} is enabled on {nodes}.</source>
+        <translation>{plugin} ist auf {nodes} aktiviert.</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled on {nodes}.</source>
+        <translation>{plugin} ist auf {nodes} deaktiviert.</translation>
+    </message>
+    <message>
+        <source>The stacks are being read.</source>
+        <translation>Die Stacks werden gelesen.</translation>
+    </message>
+    <message>
+        <source>The stacks could not be read.</source>
+        <translation>Die Stacks ließen sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Goroutines that wait for a plugin on {nodes}: {count}.</source>
+        <translation>Goroutinen, die auf {nodes} auf ein Plugin warten: {count}.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no count of the goroutines from before, so it cannot tell whether {plugin} held any.</source>
+        <translation>Rollcall hat die Goroutinen vorher nicht gezählt und kann daher nicht sagen, ob {plugin} welche festhielt.</translation>
+    </message>
+    <message>
+        <source>On each node whose stacks were read, fewer than {many} goroutines waited for a plugin. That is too few for a test.</source>
+        <translation>Auf jedem Knoten, dessen Stacks gelesen wurden, warteten weniger als {many} Goroutinen auf ein Plugin. Das ist zu wenig für einen Test.</translation>
+    </message>
+    <message>
+        <source>The goroutines are gone, but {nodes} may have restarted meanwhile. So this does not show whether {plugin} held them.</source>
+        <translation>Die Goroutinen sind weg, aber auf {nodes} gab es inzwischen vielleicht einen Neustart. Ob {plugin} sie festhielt, bleibt daher offen.</translation>
+    </message>
+    <message>
+        <source>When {plugin} was disabled, the goroutines that waited for a plugin on {nodes} fell from {before} to {after}.</source>
+        <translation>Als {plugin} deaktiviert wurde, sank die Zahl der Goroutinen, die auf {nodes} auf ein Plugin warteten, von {before} auf {after}.</translation>
+    </message>
+    <message>
+        <source>{plugin} does not finish stopping, and {after} goroutines still wait for a plugin on {nodes}. A restart ends them.</source>
+        <translation>{plugin} hängt beim Beenden, und auf {nodes} warten noch {after} Goroutinen auf ein Plugin. Ein Neustart beendet sie.</translation>
+    </message>
+    <message>
+        <source>The stacks of {nodes} could not be read again, so it is unknown whether {plugin} held the goroutines.</source>
+        <translation>Die Stacks von {nodes} ließen sich nicht erneut lesen. Ob {plugin} die Goroutinen festhielt, ist daher unbekannt.</translation>
+    </message>
+    <message>
+        <source>The release notes name no security fix on the way.</source>
+        <translation>Die Versionshinweise nennen bis dahin keine Sicherheitskorrektur.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of {count} release.</source>
+        <translation>
+            <numerusform>Das bringt die Sicherheitskorrekturen von {count} Version.</numerusform>
+            <numerusform>Das bringt die Sicherheitskorrekturen von {count} Versionen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of at least {count} release.</source>
+        <translation>
+            <numerusform>Das bringt die Sicherheitskorrekturen von mindestens {count} Version.</numerusform>
+            <numerusform>Das bringt die Sicherheitskorrekturen von mindestens {count} Versionen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The migrations of {versions} come on top.</source>
+        <translation>Die Migrationen von {versions} kommen hinzu.</translation>
+    </message>
+    <message>
+        <source>The release notes name no migration.</source>
+        <translation>Die Versionshinweise nennen keine Migration.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back. According to the release notes, the database does not change.</source>
+        <translation>Es lässt sich zurückrollen. Laut den Versionshinweisen ändert sich die Datenbank nicht.</translation>
+    </message>
+    <message>
+        <source>This is stage 1 of {count} on the way to the recommended version: {stages}.</source>
+        <translation>Dies ist Etappe 1 von {count} auf dem Weg zur empfohlenen Version: {stages}.</translation>
+    </message>
+    <message>
+        <source>Until it is enabled again, users lose the commands, bots and buttons of {plugin}. If it filters posts, they pass unchecked, including those that it holds now. Its settings and data stay.</source>
+        <translation>Bis {plugin} wieder aktiviert ist, fehlen den Benutzern seine Befehle, Bots und Schaltflächen. Filtert es Beiträge, gehen diese ungeprüft durch, auch die gerade festgehaltenen. Seine Einstellungen und Daten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this will not show whether {plugin} holds them. With local mode or an administrator&apos;s token, a reload is enough.</source>
+        <translation>Ein Neustart beendet alle Goroutinen und zeigt daher nicht, ob {plugin} sie festhält. Mit dem lokalen Modus oder dem Token eines Administrators genügt ein Neuladen.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read any node&apos;s goroutines, so it may not be able to tell whether {plugin} holds any.</source>
+        <translation>Rollcall hat von keinem Knoten die Goroutinen gelesen und kann daher vielleicht nicht sagen, ob {plugin} welche festhält.</translation>
+    </message>
+    <message>
+        <source>It uses {hook}.</source>
+        <translation>Es verwendet {hook}.</translation>
+    </message>
+    <message>
+        <source>A change to it was seen {time} ago.</source>
+        <translation>Vor {time} wurde eine Änderung daran gesehen.</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this does not show whether {plugin} held them. See whether the leak returns.</source>
+        <translation>Ein Neustart beendet alle Goroutinen und zeigt daher nicht, ob {plugin} sie festhielt. Beobachten Sie, ob das Leck wiederkommt.</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} released the goroutines.</source>
+        <translation>Das Deaktivieren von {plugin} hat die Goroutinen freigegeben.</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} did not release the goroutines.</source>
+        <translation>Das Deaktivieren von {plugin} hat die Goroutinen nicht freigegeben.</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled.</source>
+        <translation>{plugin} ist deaktiviert.</translation>
+    </message>
+    <message>
+        <source>Leave it disabled until you know what it waited for, or have a fixed version.</source>
+        <translation>Lassen Sie es deaktiviert, bis Sie wissen, worauf es gewartet hat, oder eine korrigierte Version haben.</translation>
+    </message>
+    <message>
+        <source>It stays disabled until you roll back.</source>
+        <translation>Es bleibt deaktiviert, bis Sie zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. No other plugin is left to test.</source>
+        <translation>Rollen Sie zurück, um es wieder zu aktivieren. Es ist kein weiteres Plugin zu testen.</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. The next candidate is {next}.</source>
+        <translation>Rollen Sie zurück, um es wieder zu aktivieren. Der nächste Kandidat ist {next}.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}, with overridden conditions.</source>
+        <translation>Zurückgerollt ({time}), mit übergangenen Prüfpunkten.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}. Some conditions could not be checked.</source>
+        <translation>Zurückgerollt ({time}). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}.</source>
+        <translation>Zurückgerollt ({time}).</translation>
+    </message>
+    <message>
+        <source>The change had been put on hold: {reason}</source>
+        <translation>Die Änderung war angehalten worden: {reason}</translation>
+    </message>
+    <message>
+        <source>What the test showed</source>
+        <translation>Was der Test gezeigt hat</translation>
+    </message>
+    <message>
+        <source>Acted out ({count})</source>
+        <translation>Nur durchgespielt ({count})</translation>
+    </message>
+    <message>
+        <source>The request did not reach {node}.</source>
+        <translation>Die Anfrage hat {node} nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>{node} has not answered the request yet.</source>
+        <translation>{node} hat die Anfrage noch nicht beantwortet.</translation>
+    </message>
+    <message>
+        <source>No answer from {node} was seen. The request may still have taken effect.</source>
+        <translation>Von {node} wurde keine Antwort gesehen. Die Anfrage kann trotzdem gewirkt haben.</translation>
+    </message>
+    <message>
+        <source>{node} accepted the request.</source>
+        <translation>{node} hat die Anfrage angenommen.</translation>
+    </message>
+    <message>
+        <source>{node} does not let Rollcall&apos;s token do this. Do it in the System Console; Rollcall sees when it is done.</source>
+        <translation>{node} erlaubt das dem Token von Rollcall nicht. Tun Sie es in der System Console; Rollcall erkennt, wenn es erledigt ist.</translation>
+    </message>
+    <message>
+        <source>{node} could not save its configuration. In a cluster, the file is read-only by default. Abort, and plan it again with the strategy “file”.</source>
+        <translation>{node} konnte seine Konfiguration nicht speichern. In einem Cluster ist die Datei standardmäßig schreibgeschützt. Beenden Sie das Verfahren und planen Sie es neu mit der Strategie „file“.</translation>
+    </message>
+    <message>
+        <source>{node} refused the request with status {status}.</source>
+        <translation>{node} hat die Anfrage mit Status {status} abgelehnt.</translation>
+    </message>
+    <message>
+        <source>To the API of {nodes}, with Rollcall&apos;s token:</source>
+        <translation>An die API von {nodes}, mit dem Token von Rollcall:</translation>
+    </message>
+    <message>
+        <source>Restart {node}. If it has peers, take it out of the proxy first.</source>
+        <translation>Starten Sie {node} neu. Gibt es weitere Knoten, nehmen Sie ihn vorher aus dem Proxy.</translation>
+    </message>
+    <message>
+        <source>A variable in the environment would override the file.</source>
+        <translation>Eine Umgebungsvariable hätte Vorrang vor der Datei.</translation>
+    </message>
+    <message>
+        <source>By hand: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on each node&apos;s own address.</source>
+        <translation>Von Hand: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, unter der eigenen Adresse jedes Knotens.</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is disabled</source>
+        <translation>Prüfen, dass {plugin} deaktiviert ist</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is enabled</source>
+        <translation>Prüfen, dass {plugin} aktiviert ist</translation>
+    </message>
+    <message>
+        <source>Count the goroutines that wait for a plugin</source>
+        <translation>Die Goroutinen zählen, die auf ein Plugin warten</translation>
+    </message>
+    <message>
+        <source>Disable one plugin at a time until the goroutines drop, since the stacks do not name it. The guide&apos;s disable-plugin lists the candidates and tests them.</source>
+        <translation>Deaktivieren Sie ein Plugin nach dem anderen, bis die Goroutinen zurückgehen, denn die Stacks nennen es nicht. Das Verfahren disable-plugin listet die Kandidaten auf und testet sie.</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}</source>
+        <translation>{plugin} deaktivieren</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the System Console</source>
+        <translation>{plugin} in der System Console deaktivieren</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the configuration file of {nodes}</source>
+        <translation>{plugin} in der Konfigurationsdatei von {nodes} deaktivieren</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}, with a restart</source>
+        <translation>{plugin} deaktivieren, mit Neustart</translation>
+    </message>
+    <message>
+        <source>Each node reads its own file. Nobody is disconnected.</source>
+        <translation>Jeder Knoten liest seine eigene Datei. Niemand wird getrennt.</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again</source>
+        <translation>{plugin} wieder aktivieren</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the System Console</source>
+        <translation>{plugin} in der System Console wieder aktivieren</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}</source>
+        <translation>{plugin} in der Konfigurationsdatei von {nodes} wieder aktivieren</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}, and reload it</source>
+        <translation>{plugin} in der Konfigurationsdatei von {nodes} wieder aktivieren und diese neu laden</translation>
+    </message>
+    <message>
+        <source>If this plugin held them, they end within seconds.</source>
+        <translation>Hat dieses Plugin sie festgehalten, enden sie binnen Sekunden.</translation>
+    </message>
+    <message>
+        <source>Is {plugin} disabled?</source>
+        <translation>Ist {plugin} deaktiviert?</translation>
+    </message>
+    <message>
+        <source>Is {plugin} enabled?</source>
+        <translation>Ist {plugin} aktiviert?</translation>
+    </message>
+    <message>
+        <source>Reload the configuration on {nodes}</source>
+        <translation>Die Konfiguration auf {nodes} neu laden</translation>
+    </message>
+    <message>
+        <source>Rollcall sends this request with its token. You can also use System Console &gt; Plugins &gt; Plugin Management.</source>
+        <translation>Rollcall sendet diese Anfrage mit seinem Token. Sie können auch System Console &gt; Plugins &gt; Plugin Management verwenden.</translation>
+    </message>
+    <message>
+        <source>Rollcall&apos;s token may only read. Open Plugins &gt; Plugin Management, and press Disable. Rollcall sees when it is done.</source>
+        <translation>Das Token von Rollcall darf nur lesen. Öffnen Sie Plugins &gt; Plugin Management und klicken Sie auf Disable. Rollcall erkennt, wenn es erledigt ist.</translation>
+    </message>
+    <message>
+        <source>See whether the goroutines are released</source>
+        <translation>Beobachten, ob die Goroutinen freigegeben werden</translation>
+    </message>
+    <message>
+        <source>The API may not change this file. Only the entry of this plugin changes.</source>
+        <translation>Die API darf diese Datei nicht ändern. Nur der Eintrag dieses Plugins ändert sich.</translation>
+    </message>
+    <message>
+        <source>The stacks do not name the plugin. Only the count before and after can tell.</source>
+        <translation>Die Stacks nennen das Plugin nicht. Nur die Zählung vorher und nachher gibt Aufschluss.</translation>
+    </message>
+    <message>
+        <source>This is done only when the nodes report it.</source>
+        <translation>Das ist erst erledigt, wenn die Knoten es melden.</translation>
+    </message>
+    <message>
+        <source>While {plugin} was disabled, {after} goroutines still waited for a plugin on {nodes}. Before, there were {before}.</source>
+        <translation>Während {plugin} deaktiviert war, warteten auf {nodes} noch {after} Goroutinen auf ein Plugin. Vorher waren es {before}.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated low.</source>
+        <translation>Der höchste Schweregrad darunter ist niedrig.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated medium.</source>
+        <translation>Der höchste Schweregrad darunter ist mittel.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated high.</source>
+        <translation>Der höchste Schweregrad darunter ist hoch.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated critical.</source>
+        <translation>Der höchste Schweregrad darunter ist kritisch.</translation>
+    </message>
+    <message>
+        <source>A server with goroutines that are stuck in a plugin may not stop until it is killed. By default, systemd does that after 90 seconds.</source>
+        <translation>Ein Server, dessen Goroutinen in einem Plugin festhängen, stoppt womöglich erst, wenn er zwangsweise beendet wird. Standardmäßig tut systemd das nach 90 Sekunden.</translation>
+    </message>
+    <message>
+        <source>Disabling it {time} ago did not release the goroutines.</source>
+        <translation>Das Deaktivieren vor {time} hat die Goroutinen nicht freigegeben.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -26657,6 +27042,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Export the report</source>
         <translation>Bericht exportieren</translation>
+    </message>
+    <message>
+        <source>To the API of %1, with Rollcall&apos;s token</source>
+        <translation>An die API von %1, mit dem Token von Rollcall</translation>
     </message>
 </context>
 <context>

@@ -3192,6 +3192,33 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>GuidePlugins</name>
+    <message>
+        <source>Enabled plugins</source>
+        <translation>Plugins activados</translation>
+    </message>
+    <message>
+        <source>Which plugin holds the goroutines?</source>
+        <translation>¿Qué plugin retiene las goroutines?</translation>
+    </message>
+    <message>
+        <source>They wait in %1, and their stacks do not name the plugin. Test one at a time.</source>
+        <translation>Esperan en %1, y sus pilas no indican el plugin. Pruébelos de uno en uno.</translation>
+    </message>
+    <message>
+        <source>chosen</source>
+        <translation>elegido</translation>
+    </message>
+    <message>
+        <source>Choose This One</source>
+        <translation>Elegir este</translation>
+    </message>
+    <message>
+        <source>Test %1…</source>
+        <translation>Probar %1…</translation>
+    </message>
+</context>
+<context>
     <name>GuideProgress</name>
     <message>
         <source>Done.</source>
@@ -3877,6 +3904,26 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Put a node back into the proxy</source>
         <translation>Reincorporar un nodo al proxy</translation>
+    </message>
+    <message>
+        <source>Disable a plugin</source>
+        <translation>Desactivar un plugin</translation>
+    </message>
+    <message>
+        <source>Through the API</source>
+        <translation>Mediante la API</translation>
+    </message>
+    <message>
+        <source>By hand, in the System Console</source>
+        <translation>A mano, en System Console</translation>
+    </message>
+    <message>
+        <source>In the file, with a reload</source>
+        <translation>En el archivo, con recarga</translation>
+    </message>
+    <message>
+        <source>In the file, with a restart</source>
+        <translation>En el archivo, con reinicio</translation>
     </message>
 </context>
 <context>
@@ -4684,6 +4731,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Start…</source>
         <translation>Iniciar…</translation>
+    </message>
+    <message>
+        <source>Find the Plugin…</source>
+        <translation>Buscar el plugin…</translation>
     </message>
 </context>
 <context>
@@ -8662,10 +8713,6 @@ Es otra: use esa; es la misma: este nodo tiene otra base de datos o no se ha rei
     <message>
         <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (between {earliestSeconds} and {latestSeconds})</source>
         <translation>las goroutines de {nodes} aumentan en {perMinute} por minuto y alcanzarán el umbral en aprox. {timeToThreshold} (entre {earliestSeconds} y {latestSeconds})</translation>
-    </message>
-    <message>
-        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
-        <translation>Saque el nodo del proxy y reinícielo: sus usuarios se reconectarán a otro.</translation>
     </message>
     <message>
         <source>more API errors than its peers</source>
@@ -13710,10 +13757,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>A stuck hub does not recover without a restart. Send the dump to the vendor.</source>
         <translation>Un hub atascado no se recupera sin reiniciar. Envíe el volcado al fabricante.</translation>
-    </message>
-    <message>
-        <source>Disable the plugins that use this hook, one at a time, until the goroutines drop. The stacks name the hook, but not the plugin.</source>
-        <translation>Desactive uno a uno los plugins que usan este hook hasta que bajen las goroutines. Las pilas indican el hook, pero no el plugin.</translation>
     </message>
     <message>
         <source>End the lock or the slow queries that hold the connections. Enlarge the pool only if the database has capacity to spare.</source>
@@ -21311,6 +21354,348 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>the disk of {path} on {nodes} is full</source>
         <translation>el disco de {path} en {nodes} está lleno</translation>
     </message>
+    <message>
+        <source>Plugin disabled</source>
+        <translation>Plugin desactivado</translation>
+    </message>
+    <message>
+        <source>Plugin enabled</source>
+        <translation>Plugin activado</translation>
+    </message>
+    <message>
+        <source>Goroutines counted</source>
+        <translation>Goroutines contadas</translation>
+    </message>
+    <message>
+        <source>Goroutines counted again</source>
+        <translation>Goroutines contadas de nuevo</translation>
+    </message>
+    <message>
+        <source>The plugins of {nodes} have not been read since.</source>
+        <translation>Los plugins de {nodes} no se han leído desde entonces.</translation>
+    </message>
+    <message>
+        <source>{plugin} is not installed on {nodes}.</source>
+        <translation>{plugin} no está instalado en {nodes}.</translation>
+    </message>
+    <message>
+        <source>{plugin} is enabled on {nodes}.</source>
+        <translation>{plugin} está activado en {nodes}.</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled on {nodes}.</source>
+        <translation>{plugin} está desactivado en {nodes}.</translation>
+    </message>
+    <message>
+        <source>The stacks are being read.</source>
+        <translation>Se están leyendo las pilas.</translation>
+    </message>
+    <message>
+        <source>The stacks could not be read.</source>
+        <translation>No se pudieron leer las pilas.</translation>
+    </message>
+    <message>
+        <source>Goroutines that wait for a plugin on {nodes}: {count}.</source>
+        <translation>Goroutines que esperan a un plugin en {nodes}: {count}.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no count of the goroutines from before, so it cannot tell whether {plugin} held any.</source>
+        <translation>Rollcall no tiene un recuento previo de las goroutines, así que no sabe si {plugin} retenía alguna.</translation>
+    </message>
+    <message>
+        <source>On each node whose stacks were read, fewer than {many} goroutines waited for a plugin. That is too few for a test.</source>
+        <translation>En cada nodo cuyas pilas se leyeron, menos de {many} goroutines esperaban a un plugin. Son demasiado pocas para una prueba.</translation>
+    </message>
+    <message>
+        <source>The goroutines are gone, but {nodes} may have restarted meanwhile. So this does not show whether {plugin} held them.</source>
+        <translation>Las goroutines han desaparecido, pero puede que entretanto hubiera un reinicio en {nodes}. Por eso no se sabe si {plugin} las retenía.</translation>
+    </message>
+    <message>
+        <source>When {plugin} was disabled, the goroutines that waited for a plugin on {nodes} fell from {before} to {after}.</source>
+        <translation>Al desactivar {plugin}, las goroutines que esperaban a un plugin en {nodes} bajaron de {before} a {after}.</translation>
+    </message>
+    <message>
+        <source>{plugin} does not finish stopping, and {after} goroutines still wait for a plugin on {nodes}. A restart ends them.</source>
+        <translation>{plugin} no termina de detenerse, y {after} goroutines siguen esperando a un plugin en {nodes}. Un reinicio acaba con ellas.</translation>
+    </message>
+    <message>
+        <source>The stacks of {nodes} could not be read again, so it is unknown whether {plugin} held the goroutines.</source>
+        <translation>No se pudieron volver a leer las pilas de {nodes}, así que no se sabe si {plugin} retenía las goroutines.</translation>
+    </message>
+    <message>
+        <source>The release notes name no security fix on the way.</source>
+        <translation>Las notas de versión no mencionan ninguna corrección de seguridad hasta ahí.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of {count} release.</source>
+        <translation>
+            <numerusform>Incluye las correcciones de seguridad de {count} versión.</numerusform>
+            <numerusform>Incluye las correcciones de seguridad de {count} versiones.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of at least {count} release.</source>
+        <translation>
+            <numerusform>Incluye las correcciones de seguridad de al menos {count} versión.</numerusform>
+            <numerusform>Incluye las correcciones de seguridad de al menos {count} versiones.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The migrations of {versions} come on top.</source>
+        <translation>Se suma el tiempo de las migraciones de {versions}.</translation>
+    </message>
+    <message>
+        <source>The release notes name no migration.</source>
+        <translation>Las notas de versión no mencionan ninguna migración.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back. According to the release notes, the database does not change.</source>
+        <translation>Se puede revertir. Según las notas de versión, la base de datos no cambia.</translation>
+    </message>
+    <message>
+        <source>This is stage 1 of {count} on the way to the recommended version: {stages}.</source>
+        <translation>Esta es la etapa 1 de {count} hacia la versión recomendada: {stages}.</translation>
+    </message>
+    <message>
+        <source>Until it is enabled again, users lose the commands, bots and buttons of {plugin}. If it filters posts, they pass unchecked, including those that it holds now. Its settings and data stay.</source>
+        <translation>Hasta que se reactive, los usuarios pierden los comandos, bots y botones de {plugin}. Si filtra mensajes, estos pasan sin revisar, incluidos los que retiene ahora. Sus ajustes y datos se conservan.</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this will not show whether {plugin} holds them. With local mode or an administrator&apos;s token, a reload is enough.</source>
+        <translation>Un reinicio acaba con todas las goroutines, así que no mostrará si {plugin} las retiene. Con el modo local o el token de un administrador, basta con recargar.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read any node&apos;s goroutines, so it may not be able to tell whether {plugin} holds any.</source>
+        <translation>Rollcall no ha leído las goroutines de ningún nodo, así que quizá no pueda saber si {plugin} retiene alguna.</translation>
+    </message>
+    <message>
+        <source>It uses {hook}.</source>
+        <translation>Usa {hook}.</translation>
+    </message>
+    <message>
+        <source>A change to it was seen {time} ago.</source>
+        <translation>Se vio un cambio en él hace {time}.</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this does not show whether {plugin} held them. See whether the leak returns.</source>
+        <translation>Un reinicio acaba con todas las goroutines, así que no muestra si {plugin} las retenía. Observe si la fuga vuelve.</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} released the goroutines.</source>
+        <translation>Desactivar {plugin} liberó las goroutines.</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} did not release the goroutines.</source>
+        <translation>Desactivar {plugin} no liberó las goroutines.</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled.</source>
+        <translation>{plugin} está desactivado.</translation>
+    </message>
+    <message>
+        <source>Leave it disabled until you know what it waited for, or have a fixed version.</source>
+        <translation>Déjelo desactivado hasta saber qué esperaba o tener una versión corregida.</translation>
+    </message>
+    <message>
+        <source>It stays disabled until you roll back.</source>
+        <translation>Sigue desactivado hasta que revierta.</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. No other plugin is left to test.</source>
+        <translation>Revierta para reactivarlo. No queda ningún otro plugin por probar.</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. The next candidate is {next}.</source>
+        <translation>Revierta para reactivarlo. El siguiente candidato es {next}.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}, with overridden conditions.</source>
+        <translation>Revertido ({time}), con condiciones omitidas.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}. Some conditions could not be checked.</source>
+        <translation>Revertido ({time}). Algunas condiciones no se pudieron comprobar.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}.</source>
+        <translation>Revertido ({time}).</translation>
+    </message>
+    <message>
+        <source>The change had been put on hold: {reason}</source>
+        <translation>El cambio se había puesto en espera: {reason}</translation>
+    </message>
+    <message>
+        <source>What the test showed</source>
+        <translation>Lo que mostró la prueba</translation>
+    </message>
+    <message>
+        <source>Acted out ({count})</source>
+        <translation>Solo simulado ({count})</translation>
+    </message>
+    <message>
+        <source>The request did not reach {node}.</source>
+        <translation>La solicitud no llegó a {node}.</translation>
+    </message>
+    <message>
+        <source>{node} has not answered the request yet.</source>
+        <translation>{node} aún no ha respondido a la solicitud.</translation>
+    </message>
+    <message>
+        <source>No answer from {node} was seen. The request may still have taken effect.</source>
+        <translation>No se vio respuesta de {node}. Aun así, la solicitud puede haber surtido efecto.</translation>
+    </message>
+    <message>
+        <source>{node} accepted the request.</source>
+        <translation>{node} aceptó la solicitud.</translation>
+    </message>
+    <message>
+        <source>{node} does not let Rollcall&apos;s token do this. Do it in the System Console; Rollcall sees when it is done.</source>
+        <translation>{node} no se lo permite al token de Rollcall. Hágalo en System Console; Rollcall verá cuándo está hecho.</translation>
+    </message>
+    <message>
+        <source>{node} could not save its configuration. In a cluster, the file is read-only by default. Abort, and plan it again with the strategy “file”.</source>
+        <translation>{node} no pudo guardar su configuración. En un clúster, el archivo es de solo lectura por defecto. Aborte y vuelva a planificar con la estrategia «file».</translation>
+    </message>
+    <message>
+        <source>{node} refused the request with status {status}.</source>
+        <translation>{node} rechazó la solicitud con el estado {status}.</translation>
+    </message>
+    <message>
+        <source>To the API of {nodes}, with Rollcall&apos;s token:</source>
+        <translation>A la API de {nodes}, con el token de Rollcall:</translation>
+    </message>
+    <message>
+        <source>Restart {node}. If it has peers, take it out of the proxy first.</source>
+        <translation>Reinicie {node}. Si hay más nodos, sáquelo antes del proxy.</translation>
+    </message>
+    <message>
+        <source>A variable in the environment would override the file.</source>
+        <translation>Una variable de entorno prevalecería sobre el archivo.</translation>
+    </message>
+    <message>
+        <source>By hand: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on each node&apos;s own address.</source>
+        <translation>A mano: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, en la dirección propia de cada nodo.</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is disabled</source>
+        <translation>Comprobar que {plugin} está desactivado</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is enabled</source>
+        <translation>Comprobar que {plugin} está activado</translation>
+    </message>
+    <message>
+        <source>Count the goroutines that wait for a plugin</source>
+        <translation>Contar las goroutines que esperan a un plugin</translation>
+    </message>
+    <message>
+        <source>Disable one plugin at a time until the goroutines drop, since the stacks do not name it. The guide&apos;s disable-plugin lists the candidates and tests them.</source>
+        <translation>Desactive los plugins de uno en uno hasta que bajen las goroutines, ya que las pilas no indican cuál es. El procedimiento disable-plugin enumera los candidatos y los prueba.</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}</source>
+        <translation>Desactivar {plugin}</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the System Console</source>
+        <translation>Desactivar {plugin} en System Console</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the configuration file of {nodes}</source>
+        <translation>Desactivar {plugin} en el archivo de configuración de {nodes}</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}, with a restart</source>
+        <translation>Desactivar {plugin}, con reinicio</translation>
+    </message>
+    <message>
+        <source>Each node reads its own file. Nobody is disconnected.</source>
+        <translation>Cada nodo lee su propio archivo. No se desconecta a nadie.</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again</source>
+        <translation>Reactivar {plugin}</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the System Console</source>
+        <translation>Reactivar {plugin} en System Console</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}</source>
+        <translation>Reactivar {plugin} en el archivo de configuración de {nodes}</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}, and reload it</source>
+        <translation>Reactivar {plugin} en el archivo de configuración de {nodes} y recargarlo</translation>
+    </message>
+    <message>
+        <source>If this plugin held them, they end within seconds.</source>
+        <translation>Si este plugin las retenía, terminan en segundos.</translation>
+    </message>
+    <message>
+        <source>Is {plugin} disabled?</source>
+        <translation>¿Está {plugin} desactivado?</translation>
+    </message>
+    <message>
+        <source>Is {plugin} enabled?</source>
+        <translation>¿Está {plugin} activado?</translation>
+    </message>
+    <message>
+        <source>Reload the configuration on {nodes}</source>
+        <translation>Recargar la configuración en {nodes}</translation>
+    </message>
+    <message>
+        <source>Rollcall sends this request with its token. You can also use System Console &gt; Plugins &gt; Plugin Management.</source>
+        <translation>Rollcall envía esta solicitud con su token. También puede usar System Console &gt; Plugins &gt; Plugin Management.</translation>
+    </message>
+    <message>
+        <source>Rollcall&apos;s token may only read. Open Plugins &gt; Plugin Management, and press Disable. Rollcall sees when it is done.</source>
+        <translation>El token de Rollcall solo puede leer. Abra Plugins &gt; Plugin Management y pulse Disable. Rollcall verá cuándo está hecho.</translation>
+    </message>
+    <message>
+        <source>See whether the goroutines are released</source>
+        <translation>Ver si se liberan las goroutines</translation>
+    </message>
+    <message>
+        <source>The API may not change this file. Only the entry of this plugin changes.</source>
+        <translation>La API no puede modificar este archivo. Solo cambia la entrada de este plugin.</translation>
+    </message>
+    <message>
+        <source>The stacks do not name the plugin. Only the count before and after can tell.</source>
+        <translation>Las pilas no indican el plugin. Solo el recuento de antes y después lo revela.</translation>
+    </message>
+    <message>
+        <source>This is done only when the nodes report it.</source>
+        <translation>Solo está hecho cuando los nodos lo indican.</translation>
+    </message>
+    <message>
+        <source>While {plugin} was disabled, {after} goroutines still waited for a plugin on {nodes}. Before, there were {before}.</source>
+        <translation>Con {plugin} desactivado, {after} goroutines seguían esperando a un plugin en {nodes}. Antes eran {before}.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated low.</source>
+        <translation>La mayor gravedad entre ellas es baja.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated medium.</source>
+        <translation>La mayor gravedad entre ellas es media.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated high.</source>
+        <translation>La mayor gravedad entre ellas es alta.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated critical.</source>
+        <translation>La mayor gravedad entre ellas es crítica.</translation>
+    </message>
+    <message>
+        <source>A server with goroutines that are stuck in a plugin may not stop until it is killed. By default, systemd does that after 90 seconds.</source>
+        <translation>Un servidor con goroutines atascadas en un plugin puede no detenerse hasta que se fuerce su cierre. Por defecto, systemd lo hace a los 90 segundos.</translation>
+    </message>
+    <message>
+        <source>Disabling it {time} ago did not release the goroutines.</source>
+        <translation>Desactivarlo hace {time} no liberó las goroutines.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -26657,6 +27042,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Export the report</source>
         <translation>Exportar el informe</translation>
+    </message>
+    <message>
+        <source>To the API of %1, with Rollcall&apos;s token</source>
+        <translation>A la API de %1, con el token de Rollcall</translation>
     </message>
 </context>
 <context>

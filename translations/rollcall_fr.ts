@@ -3192,6 +3192,33 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>GuidePlugins</name>
+    <message>
+        <source>Enabled plugins</source>
+        <translation>Plugins activés</translation>
+    </message>
+    <message>
+        <source>Which plugin holds the goroutines?</source>
+        <translation>Quel plugin retient les goroutines ?</translation>
+    </message>
+    <message>
+        <source>They wait in %1, and their stacks do not name the plugin. Test one at a time.</source>
+        <translation>Elles attendent dans %1, et leurs piles ne nomment pas le plugin. Testez-les un par un.</translation>
+    </message>
+    <message>
+        <source>chosen</source>
+        <translation>choisi</translation>
+    </message>
+    <message>
+        <source>Choose This One</source>
+        <translation>Choisir celui-ci</translation>
+    </message>
+    <message>
+        <source>Test %1…</source>
+        <translation>Tester %1…</translation>
+    </message>
+</context>
+<context>
     <name>GuideProgress</name>
     <message>
         <source>Done.</source>
@@ -3877,6 +3904,26 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Put a node back into the proxy</source>
         <translation>Remettre un nœud dans le proxy</translation>
+    </message>
+    <message>
+        <source>Disable a plugin</source>
+        <translation>Désactiver un plugin</translation>
+    </message>
+    <message>
+        <source>Through the API</source>
+        <translation>Par l’API</translation>
+    </message>
+    <message>
+        <source>By hand, in the System Console</source>
+        <translation>À la main, dans System Console</translation>
+    </message>
+    <message>
+        <source>In the file, with a reload</source>
+        <translation>Dans le fichier, avec rechargement</translation>
+    </message>
+    <message>
+        <source>In the file, with a restart</source>
+        <translation>Dans le fichier, avec redémarrage</translation>
     </message>
 </context>
 <context>
@@ -4684,6 +4731,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Start…</source>
         <translation>Démarrer…</translation>
+    </message>
+    <message>
+        <source>Find the Plugin…</source>
+        <translation>Trouver le plugin…</translation>
     </message>
 </context>
 <context>
@@ -8662,10 +8713,6 @@ Différente&#xa0;: utilisez celle-là&#xa0;; identique&#xa0;: ce nœud a une aut
     <message>
         <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (between {earliestSeconds} and {latestSeconds})</source>
         <translation>les goroutines augmentent de {perMinute} par minute sur {nodes} et atteindront le seuil dans environ {timeToThreshold} (entre {earliestSeconds} et {latestSeconds})</translation>
-    </message>
-    <message>
-        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
-        <translation>Retirez le nœud du proxy, puis redémarrez-le&#xa0;: ses utilisateurs se reconnecteront ailleurs.</translation>
     </message>
     <message>
         <source>more API errors than its peers</source>
@@ -13710,10 +13757,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>A stuck hub does not recover without a restart. Send the dump to the vendor.</source>
         <translation>Un hub bloqué ne se rétablit pas sans redémarrage. Envoyez le dump à l’éditeur.</translation>
-    </message>
-    <message>
-        <source>Disable the plugins that use this hook, one at a time, until the goroutines drop. The stacks name the hook, but not the plugin.</source>
-        <translation>Désactivez un à un les plugins qui utilisent ce hook, jusqu’à ce que le nombre de goroutines baisse. Les piles indiquent le hook, mais pas le plugin.</translation>
     </message>
     <message>
         <source>End the lock or the slow queries that hold the connections. Enlarge the pool only if the database has capacity to spare.</source>
@@ -21311,6 +21354,348 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>the disk of {path} on {nodes} is full</source>
         <translation>le disque de {path} sur {nodes} est plein</translation>
     </message>
+    <message>
+        <source>Plugin disabled</source>
+        <translation>Plugin désactivé</translation>
+    </message>
+    <message>
+        <source>Plugin enabled</source>
+        <translation>Plugin activé</translation>
+    </message>
+    <message>
+        <source>Goroutines counted</source>
+        <translation>Goroutines comptées</translation>
+    </message>
+    <message>
+        <source>Goroutines counted again</source>
+        <translation>Goroutines recomptées</translation>
+    </message>
+    <message>
+        <source>The plugins of {nodes} have not been read since.</source>
+        <translation>Les plugins de {nodes} n’ont pas été lus depuis.</translation>
+    </message>
+    <message>
+        <source>{plugin} is not installed on {nodes}.</source>
+        <translation>{plugin} n’est pas installé sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>{plugin} is enabled on {nodes}.</source>
+        <translation>{plugin} est activé sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled on {nodes}.</source>
+        <translation>{plugin} est désactivé sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>The stacks are being read.</source>
+        <translation>Lecture des piles en cours.</translation>
+    </message>
+    <message>
+        <source>The stacks could not be read.</source>
+        <translation>Les piles n’ont pas pu être lues.</translation>
+    </message>
+    <message>
+        <source>Goroutines that wait for a plugin on {nodes}: {count}.</source>
+        <translation>Goroutines qui attendent un plugin sur {nodes} : {count}.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no count of the goroutines from before, so it cannot tell whether {plugin} held any.</source>
+        <translation>Rollcall n’a pas compté les goroutines avant, et ne peut donc pas dire si {plugin} en retenait.</translation>
+    </message>
+    <message>
+        <source>On each node whose stacks were read, fewer than {many} goroutines waited for a plugin. That is too few for a test.</source>
+        <translation>Sur chaque nœud dont les piles ont été lues, moins de {many} goroutines attendaient un plugin. C’est trop peu pour un test.</translation>
+    </message>
+    <message>
+        <source>The goroutines are gone, but {nodes} may have restarted meanwhile. So this does not show whether {plugin} held them.</source>
+        <translation>Les goroutines ont disparu, mais un redémarrage a pu avoir lieu entre-temps sur {nodes}. On ne sait donc pas si {plugin} les retenait.</translation>
+    </message>
+    <message>
+        <source>When {plugin} was disabled, the goroutines that waited for a plugin on {nodes} fell from {before} to {after}.</source>
+        <translation>À la désactivation de {plugin}, les goroutines qui attendaient un plugin sur {nodes} sont passées de {before} à {after}.</translation>
+    </message>
+    <message>
+        <source>{plugin} does not finish stopping, and {after} goroutines still wait for a plugin on {nodes}. A restart ends them.</source>
+        <translation>L’arrêt de {plugin} ne se termine pas, et {after} goroutines attendent encore un plugin sur {nodes}. Un redémarrage y met fin.</translation>
+    </message>
+    <message>
+        <source>The stacks of {nodes} could not be read again, so it is unknown whether {plugin} held the goroutines.</source>
+        <translation>Les piles de {nodes} n’ont pas pu être relues : on ne sait donc pas si {plugin} retenait les goroutines.</translation>
+    </message>
+    <message>
+        <source>The release notes name no security fix on the way.</source>
+        <translation>Les notes de version ne mentionnent aucun correctif de sécurité d’ici là.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of {count} release.</source>
+        <translation>
+            <numerusform>Cela apporte les correctifs de sécurité de {count} version.</numerusform>
+            <numerusform>Cela apporte les correctifs de sécurité de {count} versions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of at least {count} release.</source>
+        <translation>
+            <numerusform>Cela apporte les correctifs de sécurité d’au moins {count} version.</numerusform>
+            <numerusform>Cela apporte les correctifs de sécurité d’au moins {count} versions.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The migrations of {versions} come on top.</source>
+        <translation>Les migrations de {versions} s’y ajoutent.</translation>
+    </message>
+    <message>
+        <source>The release notes name no migration.</source>
+        <translation>Les notes de version ne mentionnent aucune migration.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back. According to the release notes, the database does not change.</source>
+        <translation>Un retour en arrière est possible. D’après les notes de version, la base de données ne change pas.</translation>
+    </message>
+    <message>
+        <source>This is stage 1 of {count} on the way to the recommended version: {stages}.</source>
+        <translation>C’est le palier 1 sur {count} vers la version recommandée : {stages}.</translation>
+    </message>
+    <message>
+        <source>Until it is enabled again, users lose the commands, bots and buttons of {plugin}. If it filters posts, they pass unchecked, including those that it holds now. Its settings and data stay.</source>
+        <translation>Jusqu’à sa réactivation, les utilisateurs perdent les commandes, bots et boutons de {plugin}. S’il filtre les messages, ceux-ci passent sans contrôle, y compris ceux qu’il retient actuellement. Ses paramètres et ses données sont conservés.</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this will not show whether {plugin} holds them. With local mode or an administrator&apos;s token, a reload is enough.</source>
+        <translation>Un redémarrage met fin à toutes les goroutines et ne montrera donc pas si {plugin} les retient. Avec le mode local ou le jeton d’un administrateur, un rechargement suffit.</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read any node&apos;s goroutines, so it may not be able to tell whether {plugin} holds any.</source>
+        <translation>Rollcall n’a lu les goroutines d’aucun nœud, et ne pourra peut-être pas dire si {plugin} en retient.</translation>
+    </message>
+    <message>
+        <source>It uses {hook}.</source>
+        <translation>Il utilise {hook}.</translation>
+    </message>
+    <message>
+        <source>A change to it was seen {time} ago.</source>
+        <translation>Une modification a été vue il y a {time}.</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this does not show whether {plugin} held them. See whether the leak returns.</source>
+        <translation>Un redémarrage met fin à toutes les goroutines et ne montre donc pas si {plugin} les retenait. Voyez si la fuite revient.</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} released the goroutines.</source>
+        <translation>La désactivation de {plugin} a libéré les goroutines.</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} did not release the goroutines.</source>
+        <translation>La désactivation de {plugin} n’a pas libéré les goroutines.</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled.</source>
+        <translation>{plugin} est désactivé.</translation>
+    </message>
+    <message>
+        <source>Leave it disabled until you know what it waited for, or have a fixed version.</source>
+        <translation>Laissez-le désactivé jusqu’à savoir ce qu’il attendait, ou disposer d’une version corrigée.</translation>
+    </message>
+    <message>
+        <source>It stays disabled until you roll back.</source>
+        <translation>Il reste désactivé jusqu’au retour en arrière.</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. No other plugin is left to test.</source>
+        <translation>Revenez en arrière pour le réactiver. Il ne reste aucun autre plugin à tester.</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. The next candidate is {next}.</source>
+        <translation>Revenez en arrière pour le réactiver. Le prochain candidat est {next}.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}, with overridden conditions.</source>
+        <translation>Retour en arrière effectué ({time}), avec des conditions ignorées.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}. Some conditions could not be checked.</source>
+        <translation>Retour en arrière effectué ({time}). Certaines conditions n’ont pas pu être vérifiées.</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}.</source>
+        <translation>Retour en arrière effectué ({time}).</translation>
+    </message>
+    <message>
+        <source>The change had been put on hold: {reason}</source>
+        <translation>Le changement avait été mis en suspens : {reason}</translation>
+    </message>
+    <message>
+        <source>What the test showed</source>
+        <translation>Ce que le test a montré</translation>
+    </message>
+    <message>
+        <source>Acted out ({count})</source>
+        <translation>Seulement simulé ({count})</translation>
+    </message>
+    <message>
+        <source>The request did not reach {node}.</source>
+        <translation>La requête n’a pas atteint {node}.</translation>
+    </message>
+    <message>
+        <source>{node} has not answered the request yet.</source>
+        <translation>{node} n’a pas encore répondu à la requête.</translation>
+    </message>
+    <message>
+        <source>No answer from {node} was seen. The request may still have taken effect.</source>
+        <translation>Aucune réponse de {node} n’a été vue. La requête a pu prendre effet malgré tout.</translation>
+    </message>
+    <message>
+        <source>{node} accepted the request.</source>
+        <translation>{node} a accepté la requête.</translation>
+    </message>
+    <message>
+        <source>{node} does not let Rollcall&apos;s token do this. Do it in the System Console; Rollcall sees when it is done.</source>
+        <translation>{node} ne le permet pas au jeton de Rollcall. Faites-le dans System Console ; Rollcall verra quand ce sera fait.</translation>
+    </message>
+    <message>
+        <source>{node} could not save its configuration. In a cluster, the file is read-only by default. Abort, and plan it again with the strategy “file”.</source>
+        <translation>{node} n’a pas pu enregistrer sa configuration. Dans un cluster, le fichier est en lecture seule par défaut. Abandonnez, puis planifiez de nouveau avec la stratégie « file ».</translation>
+    </message>
+    <message>
+        <source>{node} refused the request with status {status}.</source>
+        <translation>{node} a refusé la requête avec le statut {status}.</translation>
+    </message>
+    <message>
+        <source>To the API of {nodes}, with Rollcall&apos;s token:</source>
+        <translation>À l’API de {nodes}, avec le jeton de Rollcall :</translation>
+    </message>
+    <message>
+        <source>Restart {node}. If it has peers, take it out of the proxy first.</source>
+        <translation>Redémarrez {node}. S’il y a d’autres nœuds, retirez-le d’abord du proxy.</translation>
+    </message>
+    <message>
+        <source>A variable in the environment would override the file.</source>
+        <translation>Une variable d’environnement l’emporterait sur le fichier.</translation>
+    </message>
+    <message>
+        <source>By hand: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on each node&apos;s own address.</source>
+        <translation>À la main : System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, à l’adresse propre de chaque nœud.</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is disabled</source>
+        <translation>Vérifier que {plugin} est désactivé</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is enabled</source>
+        <translation>Vérifier que {plugin} est activé</translation>
+    </message>
+    <message>
+        <source>Count the goroutines that wait for a plugin</source>
+        <translation>Compter les goroutines qui attendent un plugin</translation>
+    </message>
+    <message>
+        <source>Disable one plugin at a time until the goroutines drop, since the stacks do not name it. The guide&apos;s disable-plugin lists the candidates and tests them.</source>
+        <translation>Désactivez les plugins un par un jusqu’à ce que les goroutines baissent, car les piles ne le nomment pas. La procédure disable-plugin liste les candidats et les teste.</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}</source>
+        <translation>Désactiver {plugin}</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the System Console</source>
+        <translation>Désactiver {plugin} dans System Console</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the configuration file of {nodes}</source>
+        <translation>Désactiver {plugin} dans le fichier de configuration de {nodes}</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}, with a restart</source>
+        <translation>Désactiver {plugin}, avec redémarrage</translation>
+    </message>
+    <message>
+        <source>Each node reads its own file. Nobody is disconnected.</source>
+        <translation>Chaque nœud lit son propre fichier. Personne n’est déconnecté.</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again</source>
+        <translation>Réactiver {plugin}</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the System Console</source>
+        <translation>Réactiver {plugin} dans System Console</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}</source>
+        <translation>Réactiver {plugin} dans le fichier de configuration de {nodes}</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}, and reload it</source>
+        <translation>Réactiver {plugin} dans le fichier de configuration de {nodes}, puis le recharger</translation>
+    </message>
+    <message>
+        <source>If this plugin held them, they end within seconds.</source>
+        <translation>Si ce plugin les retenait, elles se terminent en quelques secondes.</translation>
+    </message>
+    <message>
+        <source>Is {plugin} disabled?</source>
+        <translation>{plugin} est-il désactivé ?</translation>
+    </message>
+    <message>
+        <source>Is {plugin} enabled?</source>
+        <translation>{plugin} est-il activé ?</translation>
+    </message>
+    <message>
+        <source>Reload the configuration on {nodes}</source>
+        <translation>Recharger la configuration sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Rollcall sends this request with its token. You can also use System Console &gt; Plugins &gt; Plugin Management.</source>
+        <translation>Rollcall envoie cette requête avec son jeton. Vous pouvez aussi passer par System Console &gt; Plugins &gt; Plugin Management.</translation>
+    </message>
+    <message>
+        <source>Rollcall&apos;s token may only read. Open Plugins &gt; Plugin Management, and press Disable. Rollcall sees when it is done.</source>
+        <translation>Le jeton de Rollcall ne peut que lire. Ouvrez Plugins &gt; Plugin Management et cliquez sur Disable. Rollcall verra quand ce sera fait.</translation>
+    </message>
+    <message>
+        <source>See whether the goroutines are released</source>
+        <translation>Voir si les goroutines sont libérées</translation>
+    </message>
+    <message>
+        <source>The API may not change this file. Only the entry of this plugin changes.</source>
+        <translation>L’API ne peut pas modifier ce fichier. Seule l’entrée de ce plugin change.</translation>
+    </message>
+    <message>
+        <source>The stacks do not name the plugin. Only the count before and after can tell.</source>
+        <translation>Les piles ne nomment pas le plugin. Seul le décompte avant et après permet de le savoir.</translation>
+    </message>
+    <message>
+        <source>This is done only when the nodes report it.</source>
+        <translation>Ce n’est fait que lorsque les nœuds le signalent.</translation>
+    </message>
+    <message>
+        <source>While {plugin} was disabled, {after} goroutines still waited for a plugin on {nodes}. Before, there were {before}.</source>
+        <translation>Pendant que {plugin} était désactivé, {after} goroutines attendaient encore un plugin sur {nodes}. Avant, elles étaient {before}.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated low.</source>
+        <translation>Parmi eux, la gravité maximale est faible.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated medium.</source>
+        <translation>Parmi eux, la gravité maximale est moyenne.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated high.</source>
+        <translation>Parmi eux, la gravité maximale est élevée.</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated critical.</source>
+        <translation>Parmi eux, la gravité maximale est critique.</translation>
+    </message>
+    <message>
+        <source>A server with goroutines that are stuck in a plugin may not stop until it is killed. By default, systemd does that after 90 seconds.</source>
+        <translation>Un serveur dont des goroutines sont bloquées dans un plugin peut ne pas s’arrêter avant d’être tué. Par défaut, systemd le fait au bout de 90 secondes.</translation>
+    </message>
+    <message>
+        <source>Disabling it {time} ago did not release the goroutines.</source>
+        <translation>Sa désactivation il y a {time} n’a pas libéré les goroutines.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -26657,6 +27042,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Export the report</source>
         <translation>Exporter le rapport</translation>
+    </message>
+    <message>
+        <source>To the API of %1, with Rollcall&apos;s token</source>
+        <translation>À l’API de %1, avec le jeton de Rollcall</translation>
     </message>
 </context>
 <context>

@@ -3187,6 +3187,33 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>GuidePlugins</name>
+    <message>
+        <source>Enabled plugins</source>
+        <translation>有効なプラグイン</translation>
+    </message>
+    <message>
+        <source>Which plugin holds the goroutines?</source>
+        <translation>どのプラグインが goroutine を止めていますか？</translation>
+    </message>
+    <message>
+        <source>They wait in %1, and their stacks do not name the plugin. Test one at a time.</source>
+        <translation>%1 で待機していますが、スタックにプラグイン名は出ません。1つずつ試してください。</translation>
+    </message>
+    <message>
+        <source>chosen</source>
+        <translation>選択中</translation>
+    </message>
+    <message>
+        <source>Choose This One</source>
+        <translation>これを選択</translation>
+    </message>
+    <message>
+        <source>Test %1…</source>
+        <translation>%1 を試す…</translation>
+    </message>
+</context>
+<context>
     <name>GuideProgress</name>
     <message>
         <source>Done.</source>
@@ -3869,6 +3896,26 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Put a node back into the proxy</source>
         <translation>ノードをプロキシに戻す</translation>
+    </message>
+    <message>
+        <source>Disable a plugin</source>
+        <translation>プラグインを無効にする</translation>
+    </message>
+    <message>
+        <source>Through the API</source>
+        <translation>API で</translation>
+    </message>
+    <message>
+        <source>By hand, in the System Console</source>
+        <translation>System Console で手動</translation>
+    </message>
+    <message>
+        <source>In the file, with a reload</source>
+        <translation>ファイルで（再読み込み）</translation>
+    </message>
+    <message>
+        <source>In the file, with a restart</source>
+        <translation>ファイルで（再起動）</translation>
     </message>
 </context>
 <context>
@@ -4664,6 +4711,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Start…</source>
         <translation>起動…</translation>
+    </message>
+    <message>
+        <source>Find the Plugin…</source>
+        <translation>プラグインを特定…</translation>
     </message>
 </context>
 <context>
@@ -8537,10 +8588,6 @@ A different key: use that one; the same key: this node has another database, or 
     <message>
         <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (between {earliestSeconds} and {latestSeconds})</source>
         <translation>{nodes}のgoroutineが毎分{perMinute}個増えており、約{timeToThreshold}後にしきい値に達します（{earliestSeconds}～{latestSeconds}後）</translation>
-    </message>
-    <message>
-        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
-        <translation>ノードをプロキシから切り離して再起動します。ユーザーは他のノードに再接続します。</translation>
     </message>
     <message>
         <source>more API errors than its peers</source>
@@ -13511,10 +13558,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>A stuck hub does not recover without a restart. Send the dump to the vendor.</source>
         <translation>停止したハブは再起動しないと回復しません。ダンプをベンダーに送ってください。</translation>
-    </message>
-    <message>
-        <source>Disable the plugins that use this hook, one at a time, until the goroutines drop. The stacks name the hook, but not the plugin.</source>
-        <translation>goroutineが減るまで、このフックを使うプラグインを1つずつ無効にしてください。スタックからフックは分かりますが、プラグインは分かりません。</translation>
     </message>
     <message>
         <source>End the lock or the slow queries that hold the connections. Enlarge the pool only if the database has capacity to spare.</source>
@@ -21072,6 +21115,346 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>the disk of {path} on {nodes} is full</source>
         <translation>{nodes}の{path}のディスクが満杯です</translation>
     </message>
+    <message>
+        <source>Plugin disabled</source>
+        <translation>プラグインが無効</translation>
+    </message>
+    <message>
+        <source>Plugin enabled</source>
+        <translation>プラグインが有効</translation>
+    </message>
+    <message>
+        <source>Goroutines counted</source>
+        <translation>goroutine の計数</translation>
+    </message>
+    <message>
+        <source>Goroutines counted again</source>
+        <translation>goroutine の再計数</translation>
+    </message>
+    <message>
+        <source>The plugins of {nodes} have not been read since.</source>
+        <translation>その後、{nodes} のプラグインはまだ読み取られていません。</translation>
+    </message>
+    <message>
+        <source>{plugin} is not installed on {nodes}.</source>
+        <translation>{plugin} は {nodes} にインストールされていません。</translation>
+    </message>
+    <message>
+        <source>{plugin} is enabled on {nodes}.</source>
+        <translation>{plugin} は {nodes} で有効です。</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled on {nodes}.</source>
+        <translation>{plugin} は {nodes} で無効です。</translation>
+    </message>
+    <message>
+        <source>The stacks are being read.</source>
+        <translation>スタックを読み取っています。</translation>
+    </message>
+    <message>
+        <source>The stacks could not be read.</source>
+        <translation>スタックを読み取れませんでした。</translation>
+    </message>
+    <message>
+        <source>Goroutines that wait for a plugin on {nodes}: {count}.</source>
+        <translation>{nodes} でプラグインを待っている goroutine: {count}。</translation>
+    </message>
+    <message>
+        <source>Rollcall has no count of the goroutines from before, so it cannot tell whether {plugin} held any.</source>
+        <translation>事前の goroutine 数がないため、{plugin} が止めていたかどうかは判断できません。</translation>
+    </message>
+    <message>
+        <source>On each node whose stacks were read, fewer than {many} goroutines waited for a plugin. That is too few for a test.</source>
+        <translation>スタックを読み取ったどのノードでも、プラグインを待つ goroutine は {many} 未満でした。テストには少なすぎます。</translation>
+    </message>
+    <message>
+        <source>The goroutines are gone, but {nodes} may have restarted meanwhile. So this does not show whether {plugin} held them.</source>
+        <translation>goroutine はなくなりましたが、その間に {nodes} が再起動した可能性があります。そのため、{plugin} が止めていたかどうかはわかりません。</translation>
+    </message>
+    <message>
+        <source>When {plugin} was disabled, the goroutines that waited for a plugin on {nodes} fell from {before} to {after}.</source>
+        <translation>{plugin} を無効にすると、{nodes} でプラグインを待つ goroutine は {before} から {after} に減りました。</translation>
+    </message>
+    <message>
+        <source>{plugin} does not finish stopping, and {after} goroutines still wait for a plugin on {nodes}. A restart ends them.</source>
+        <translation>{plugin} の停止が終わらず、{nodes} では {after} 個の goroutine がまだプラグインを待っています。再起動すれば終了します。</translation>
+    </message>
+    <message>
+        <source>The stacks of {nodes} could not be read again, so it is unknown whether {plugin} held the goroutines.</source>
+        <translation>{nodes} のスタックを再度読み取れなかったため、{plugin} が goroutine を止めていたかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>The release notes name no security fix on the way.</source>
+        <translation>この間のリリースノートにセキュリティ修正の記載はありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of {count} release.</source>
+        <translation>
+            <numerusform>{count} 件のリリースのセキュリティ修正が含まれます。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This brings the security fixes of at least {count} release.</source>
+        <translation>
+            <numerusform>少なくとも {count} 件のリリースのセキュリティ修正が含まれます。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The migrations of {versions} come on top.</source>
+        <translation>{versions} のマイグレーションの時間が加わります。</translation>
+    </message>
+    <message>
+        <source>The release notes name no migration.</source>
+        <translation>リリースノートにマイグレーションの記載はありません。</translation>
+    </message>
+    <message>
+        <source>It can be rolled back. According to the release notes, the database does not change.</source>
+        <translation>ロールバックできます。リリースノートによると、データベースは変更されません。</translation>
+    </message>
+    <message>
+        <source>This is stage 1 of {count} on the way to the recommended version: {stages}.</source>
+        <translation>推奨バージョンまでの全 {count} 段階のうち、第 1 段階です: {stages}。</translation>
+    </message>
+    <message>
+        <source>Until it is enabled again, users lose the commands, bots and buttons of {plugin}. If it filters posts, they pass unchecked, including those that it holds now. Its settings and data stay.</source>
+        <translation>再び有効にするまで、ユーザーは {plugin} のコマンド、ボット、ボタンを使えません。投稿をフィルターするプラグインの場合、現在止まっている分も含め、投稿は検査されずに通ります。設定とデータは残ります。</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this will not show whether {plugin} holds them. With local mode or an administrator&apos;s token, a reload is enough.</source>
+        <translation>再起動するとすべての goroutine が終了するため、{plugin} が止めているかどうかはわかりません。ローカルモードか管理者のトークンがあれば、再読み込みで済みます。</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read any node&apos;s goroutines, so it may not be able to tell whether {plugin} holds any.</source>
+        <translation>どのノードの goroutine も読み取れていないため、{plugin} が止めているかどうかを判断できない可能性があります。</translation>
+    </message>
+    <message>
+        <source>It uses {hook}.</source>
+        <translation>{hook} を使用しています。</translation>
+    </message>
+    <message>
+        <source>A change to it was seen {time} ago.</source>
+        <translation>{time}前に変更が確認されました。</translation>
+    </message>
+    <message>
+        <source>A restart ends every goroutine, so this does not show whether {plugin} held them. See whether the leak returns.</source>
+        <translation>再起動するとすべての goroutine が終了するため、{plugin} が止めていたかどうかはわかりません。リークが再発するか確認してください。</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} released the goroutines.</source>
+        <translation>{plugin} を無効にすると、goroutine が解放されました。</translation>
+    </message>
+    <message>
+        <source>Disabling {plugin} did not release the goroutines.</source>
+        <translation>{plugin} を無効にしても、goroutine は解放されませんでした。</translation>
+    </message>
+    <message>
+        <source>{plugin} is disabled.</source>
+        <translation>{plugin} は無効です。</translation>
+    </message>
+    <message>
+        <source>Leave it disabled until you know what it waited for, or have a fixed version.</source>
+        <translation>何を待っていたかがわかるか、修正版を入手するまで、無効のままにしてください。</translation>
+    </message>
+    <message>
+        <source>It stays disabled until you roll back.</source>
+        <translation>ロールバックするまで無効のままです。</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. No other plugin is left to test.</source>
+        <translation>再び有効にするにはロールバックしてください。試せるプラグインは他にありません。</translation>
+    </message>
+    <message>
+        <source>Roll back to enable it again. The next candidate is {next}.</source>
+        <translation>再び有効にするにはロールバックしてください。次の候補は {next} です。</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}, with overridden conditions.</source>
+        <translation>{time}にロールバックしました。無視した条件があります。</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}. Some conditions could not be checked.</source>
+        <translation>{time}にロールバックしました。確認できなかった条件があります。</translation>
+    </message>
+    <message>
+        <source>Rolled back at {time}.</source>
+        <translation>{time}にロールバックしました。</translation>
+    </message>
+    <message>
+        <source>The change had been put on hold: {reason}</source>
+        <translation>変更は保留されていました: {reason}</translation>
+    </message>
+    <message>
+        <source>What the test showed</source>
+        <translation>テストの結果</translation>
+    </message>
+    <message>
+        <source>Acted out ({count})</source>
+        <translation>リハーサルでの模擬 ({count})</translation>
+    </message>
+    <message>
+        <source>The request did not reach {node}.</source>
+        <translation>リクエストは {node} に届きませんでした。</translation>
+    </message>
+    <message>
+        <source>{node} has not answered the request yet.</source>
+        <translation>{node} はまだリクエストに応答していません。</translation>
+    </message>
+    <message>
+        <source>No answer from {node} was seen. The request may still have taken effect.</source>
+        <translation>{node} からの応答は確認できませんでした。それでもリクエストが反映された可能性はあります。</translation>
+    </message>
+    <message>
+        <source>{node} accepted the request.</source>
+        <translation>{node} がリクエストを受け付けました。</translation>
+    </message>
+    <message>
+        <source>{node} does not let Rollcall&apos;s token do this. Do it in the System Console; Rollcall sees when it is done.</source>
+        <translation>{node} は Rollcall のトークンにこの操作を許可していません。System Console で行ってください。完了は Rollcall が検知します。</translation>
+    </message>
+    <message>
+        <source>{node} could not save its configuration. In a cluster, the file is read-only by default. Abort, and plan it again with the strategy “file”.</source>
+        <translation>{node} は設定を保存できませんでした。クラスターでは、ファイルは既定で読み取り専用です。手順を中止し、方式「file」で計画し直してください。</translation>
+    </message>
+    <message>
+        <source>{node} refused the request with status {status}.</source>
+        <translation>{node} はステータス {status} でリクエストを拒否しました。</translation>
+    </message>
+    <message>
+        <source>To the API of {nodes}, with Rollcall&apos;s token:</source>
+        <translation>{nodes} の API へ（Rollcall のトークンを使用）:</translation>
+    </message>
+    <message>
+        <source>Restart {node}. If it has peers, take it out of the proxy first.</source>
+        <translation>{node} を再起動してください。他のノードがある場合は、先にプロキシから外してください。</translation>
+    </message>
+    <message>
+        <source>A variable in the environment would override the file.</source>
+        <translation>環境変数があると、ファイルより優先されます。</translation>
+    </message>
+    <message>
+        <source>By hand: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on each node&apos;s own address.</source>
+        <translation>手動の場合: 各ノード自身のアドレスで System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk を実行します。</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is disabled</source>
+        <translation>{plugin} が無効であることを確認</translation>
+    </message>
+    <message>
+        <source>Check that {plugin} is enabled</source>
+        <translation>{plugin} が有効であることを確認</translation>
+    </message>
+    <message>
+        <source>Count the goroutines that wait for a plugin</source>
+        <translation>プラグインを待つ goroutine を数える</translation>
+    </message>
+    <message>
+        <source>Disable one plugin at a time until the goroutines drop, since the stacks do not name it. The guide&apos;s disable-plugin lists the candidates and tests them.</source>
+        <translation>スタックにプラグイン名は出ないため、goroutine が減るまで1つずつ無効にしてください。手順 disable-plugin が候補を一覧にしてテストします。</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}</source>
+        <translation>{plugin} を無効にする</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the System Console</source>
+        <translation>System Console で {plugin} を無効にする</translation>
+    </message>
+    <message>
+        <source>Disable {plugin} in the configuration file of {nodes}</source>
+        <translation>{nodes} の設定ファイルで {plugin} を無効にする</translation>
+    </message>
+    <message>
+        <source>Disable {plugin}, with a restart</source>
+        <translation>{plugin} を無効にする（再起動あり）</translation>
+    </message>
+    <message>
+        <source>Each node reads its own file. Nobody is disconnected.</source>
+        <translation>各ノードが自身のファイルを読み込みます。誰も切断されません。</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again</source>
+        <translation>{plugin} を再び有効にする</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the System Console</source>
+        <translation>System Console で {plugin} を再び有効にする</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}</source>
+        <translation>{nodes} の設定ファイルで {plugin} を再び有効にする</translation>
+    </message>
+    <message>
+        <source>Enable {plugin} again in the configuration file of {nodes}, and reload it</source>
+        <translation>{nodes} の設定ファイルで {plugin} を再び有効にし、再読み込みする</translation>
+    </message>
+    <message>
+        <source>If this plugin held them, they end within seconds.</source>
+        <translation>このプラグインが止めていた場合は、数秒で終了します。</translation>
+    </message>
+    <message>
+        <source>Is {plugin} disabled?</source>
+        <translation>{plugin} は無効になっていますか？</translation>
+    </message>
+    <message>
+        <source>Is {plugin} enabled?</source>
+        <translation>{plugin} は有効になっていますか？</translation>
+    </message>
+    <message>
+        <source>Reload the configuration on {nodes}</source>
+        <translation>{nodes} で設定を再読み込みする</translation>
+    </message>
+    <message>
+        <source>Rollcall sends this request with its token. You can also use System Console &gt; Plugins &gt; Plugin Management.</source>
+        <translation>Rollcall が自身のトークンでこのリクエストを送信します。System Console &gt; Plugins &gt; Plugin Management でも操作できます。</translation>
+    </message>
+    <message>
+        <source>Rollcall&apos;s token may only read. Open Plugins &gt; Plugin Management, and press Disable. Rollcall sees when it is done.</source>
+        <translation>Rollcall のトークンは読み取り専用です。Plugins &gt; Plugin Management を開き、Disable を押してください。完了は Rollcall が検知します。</translation>
+    </message>
+    <message>
+        <source>See whether the goroutines are released</source>
+        <translation>goroutine が解放されるか確認する</translation>
+    </message>
+    <message>
+        <source>The API may not change this file. Only the entry of this plugin changes.</source>
+        <translation>API はこのファイルを変更できません。変更するのは、このプラグインの項目だけです。</translation>
+    </message>
+    <message>
+        <source>The stacks do not name the plugin. Only the count before and after can tell.</source>
+        <translation>スタックにプラグイン名は出ません。前後の数を比べるしかありません。</translation>
+    </message>
+    <message>
+        <source>This is done only when the nodes report it.</source>
+        <translation>ノードが報告して初めて完了となります。</translation>
+    </message>
+    <message>
+        <source>While {plugin} was disabled, {after} goroutines still waited for a plugin on {nodes}. Before, there were {before}.</source>
+        <translation>{plugin} を無効にしている間も、{nodes} では {after} 個の goroutine がプラグインを待っていました。以前は {before} 個でした。</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated low.</source>
+        <translation>そのうち最も高い深刻度は「低」です。</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated medium.</source>
+        <translation>そのうち最も高い深刻度は「中」です。</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated high.</source>
+        <translation>そのうち最も高い深刻度は「高」です。</translation>
+    </message>
+    <message>
+        <source>The worst of them is rated critical.</source>
+        <translation>そのうち最も高い深刻度は「緊急」です。</translation>
+    </message>
+    <message>
+        <source>A server with goroutines that are stuck in a plugin may not stop until it is killed. By default, systemd does that after 90 seconds.</source>
+        <translation>goroutine がプラグイン内で止まっているサーバーは、強制終了されるまで停止しないことがあります。systemd は既定で 90 秒後に強制終了します。</translation>
+    </message>
+    <message>
+        <source>Disabling it {time} ago did not release the goroutines.</source>
+        <translation>{time}前に無効にしたときは、goroutine は解放されませんでした。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -26403,6 +26786,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Export the report</source>
         <translation>レポートのエクスポート</translation>
+    </message>
+    <message>
+        <source>To the API of %1, with Rollcall&apos;s token</source>
+        <translation>%1 の API へ（Rollcall のトークンを使用）</translation>
     </message>
 </context>
 <context>
