@@ -215,6 +215,8 @@ protected:
         settle();
         if (isRepair(label)) {
             expectRepair();
+        } else if (label.startsWith(u"Find the Plugin")) {
+            expectPage(u"guide"_s, [this] { return pageText().contains(u"Which plugin holds the goroutines?"); });
         } else if (label.startsWith(u"Copy")) {
             const QString copied = QApplication::clipboard()->text();
             const int step = std::max(1, label.section(u' ', -1).toInt());
