@@ -6,14 +6,15 @@
 #include "commands/PrintedKept.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
+#include "guide/plan/Stages.h"
 #include "guide/plan/TrialInputs.h"
 #include "guide/procedure/Script.h"
-#include "health/wording/Phrases.h"
 #include "platform/Streams.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <map>
+#include <ranges>
+#include <span>
 
 namespace rollcall {
 
@@ -75,79 +76,47 @@ QString preflightText(const std::vector<Check> &preflight, const std::vector<Che
                              : u"\nPre-flight: %1 of %2 checks passed\n"_s.arg(passed).arg(preflight.size()) + text;
 }
 
-/// Steps that follow each other, and do on other nodes what earlier ones did.
-struct Repetition
+QString stepText(const ProcedureStep &step, std::size_t number, bool isDetailed)
 {
-    std::size_t first = 0; ///< as an index
-    std::size_t count = 0;
-    QStringList originals = {}; ///< the earlier steps' numbers
-    QStringList nodes = {};
-};
-
-/// By the index of their first step.
-std::map<std::size_t, Repetition> repetitionsOf(const ProcedurePlan &plan)
-{
-    std::map<std::pair<QString, QString>, std::size_t> firsts;
-    std::vector<Repetition> ofOneNode;
-    for (std::size_t index = 0; index < plan.steps.size(); ++index) {
-        const ProcedureStep &step = plan.steps[index];
-        if (step.nodes.size() != 1 || !step.id.startsWith(QString(step.nodes.front() + u'.')))
-            continue;
-        const auto [original, isNew] = firsts.try_emplace({step.id.section(u'.', -1), step.title.text}, index);
-        if (isNew)
-            continue;
-        if (ofOneNode.empty() || ofOneNode.back().nodes != step.nodes ||
-            ofOneNode.back().first + ofOneNode.back().count != index)
-            ofOneNode.push_back({.first = index, .nodes = step.nodes});
-        ++ofOneNode.back().count;
-        ofOneNode.back().originals << QString::number(original->second + 1);
-    }
-    std::map<std::size_t, Repetition> all;
-    for (const Repetition &each : ofOneNode) {
-        Repetition *last = all.empty() ? nullptr : &all.rbegin()->second;
-        if (last && last->originals == each.originals && last->first + last->count == each.first) {
-            last->count += each.count;
-            last->nodes += each.nodes;
-        } else {
-            all.emplace(each.first, each);
-        }
-    }
-    std::erase_if(all, [](const auto &each) { return each.second.count < 2; });
-    return all;
+    QString text = u"%1. %2\n"_s.arg(number, 3).arg(step.title.english());
+    if (!isDetailed)
+        return text;
+    if (step.isByHand) // its commands may be only a part of the work
+        text += u"     %1\n"_s.arg(step.why.english());
+    for (const QString &line : commandLines(step.commands))
+        text += u"       %1\n"_s.arg(line);
+    if (!step.request.isEmpty())
+        text += u"     to send: %1\n"_s.arg(step.request.english());
+    return text;
 }
 
 QString stepsText(const ProcedurePlan &plan, bool isDetailed)
 {
-    const Wording english;
-    const Phrases phrases(english.language(), nullptr);
-    const std::map<std::size_t, Repetition> repetitions = isDetailed ? decltype(repetitions)() : repetitionsOf(plan);
+    const auto stepsOf = [&plan](const StepStage &stage) {
+        return std::span(plan.steps).subspan(stage.first, stage.end - stage.first);
+    };
+    const auto isRepeated = [&](const StepStage &one, const StepStage &next) {
+        return !isDetailed && !next.nodes.isEmpty() &&
+               std::ranges::equal(stepsOf(one), stepsOf(next), {}, &ProcedureStep::name, &ProcedureStep::name);
+    };
     QString text = u"\nSteps\n"_s;
-    bool usesAws = false;
-    for (std::size_t index = 0; index < plan.steps.size(); ++index) {
-        if (const auto found = repetitions.find(index); found != repetitions.end()) {
-            const Repetition &again = found->second;
-            text += u"%1 to %2. On %4, repeat %3\n"_s.arg(index + 1, 3)
-                        .arg(index + again.count)
-                        .arg(phrases.list(again.originals, 20), again.nodes.size() > 5
-                                                                    ? u"each of "_s + phrases.list(again.nodes)
-                                                                    : again.nodes.join(u" and then "_s));
-            index += again.count - 1;
-            continue;
-        }
-        const ProcedureStep &step = plan.steps[index];
-        text += u"%1. %2\n"_s.arg(index + 1, 3).arg(step.title.english());
-        for (const ProcedureCommand &command : step.commands)
-            usesAws = usesAws || command.run.startsWith("aws "_L1);
-        if (!isDetailed)
-            continue;
-        if (step.isByHand) // its commands may be only a part of the work
-            text += u"     %1\n"_s.arg(step.why.english());
-        for (const QString &line : commandLines(step.commands))
-            text += u"       %1\n"_s.arg(line);
-        if (!step.request.isEmpty())
-            text += u"     to send: %1\n"_s.arg(step.request.english());
+    const std::vector<StepStage> stages = stagesOf(plan);
+    for (const auto turns : stages | std::views::chunk_by(isRepeated)) {
+        const StepStage &first = turns.front();
+        for (std::size_t index = first.first; index < first.end; ++index)
+            text += stepText(plan.steps[index], index + 1, isDetailed);
+        QStringList others;
+        for (const StepStage &turn : turns | std::views::drop(1))
+            others += turn.nodes;
+        if (!others.isEmpty())
+            text += u"     Then steps %1 to %2 in turn for %3\n"_s.arg(first.first + 1)
+                        .arg(first.end)
+                        .arg(Wording::plain(others.join(u", "_s), 400));
     }
-    if (usesAws)
+    const auto usesAws = [](const ProcedureStep &step) {
+        return std::ranges::any_of(step.commands, [](const auto &each) { return each.run.startsWith("aws "_L1); });
+    };
+    if (std::ranges::any_of(plan.steps, usesAws))
         text += u"The aws commands are untried: they follow AWS's reference.\n"_s;
     return text;
 }

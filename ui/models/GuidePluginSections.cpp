@@ -42,6 +42,7 @@ GuideSection candidates(const GuideDraft &draft)
         GuideRow &row =
             section.rows.emplace_back(GuideRow{.id = each.id,
                                                .text = Wording::plain(u"%1 %2"_s.arg(each.id, each.version), 200),
+                                               .label = u"%1."_s.arg(section.rows.size() + 1),
                                                .aside = isChosen ? GuidePlugins::tr("chosen") : QString(),
                                                .isCurrent = isChosen});
         if (!reasons.isEmpty())

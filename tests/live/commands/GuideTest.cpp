@@ -82,7 +82,7 @@ TEST(GuideCommand, ThePlanOfAPatchSaysEachStepOnceAndFitsSixtyLines)
     EXPECT_EQ(plan.status(), 1);
     EXPECT_LE(plan.out.count('\n'), 60);
     EXPECT_EQ(plan.out.count("Stop Mattermost on"), 1);
-    EXPECT_THAT(plan.out.toStdString(), testing::HasSubstr("On node2 and then node3, repeat"));
+    EXPECT_THAT(plan.out.toStdString(), testing::HasSubstr("in turn for node2, node3"));
 }
 
 TEST(GuideCommand, AsksForTheDatabasesVersionOnlyIfItIsNotKnown)
