@@ -113,7 +113,7 @@ QJsonValue settingIn(const QJsonObject &config, const QString &key)
 Result<QJsonValue> readSetting(const QJsonObject &config, const QString &key, const QString &value)
 {
     const QJsonValue now = settingIn(config, key);
-    if (now.isUndefined())
+    if (now.isUndefined() || !key.contains(u'.'))
         return Error{u"demo.unknown_setting"_s,
                      u"no setting of this name; it is section and name, such as ServiceSettings.SiteURL"_s};
     const QJsonValue wanted = parsed(value);

@@ -62,7 +62,6 @@ public:
         addCircumstances();
         if (m_draft.reason(PlanReason::Kind::NothingToDo))
             return std::move(m_sections);
-        add({.id = u"purpose"_s, .rows = outlineRows(m_outline.purpose)});
         if (m_draft.plan())
             addPath();
         addBlockers();
@@ -74,6 +73,7 @@ public:
         if (isTried)
             addTrial();
         addFirstThings();
+        add({.id = u"purpose"_s, .rows = outlineRows(m_outline.purpose)});
         add(found(m_draft));
         addSteps();
         addRestFold();
