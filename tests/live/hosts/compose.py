@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Docker Compose over ssh. The real Compose reads the files; a stand-in takes what would need an engine."""
 import json
-import re
 import shutil
 
 from live.hosts.guided import Guide
