@@ -375,7 +375,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.versions =
             versionOffers(data, made.plan.from.value_or(Version()), input.today, wording, request.rollbacks);
         if (!data.releases.empty()) {
-            if (made.plan.from && !made.plan.path.empty())
+            if (made.plan.from && !made.plan.path.empty() && made.plan.path.back().version == *wanted)
                 made.patches = PatchContents::between(data, *made.plan.from, *wanted);
             if (std::vector way = recommendedWay(data, input); way.size() > 1 && way.front().version == *wanted)
                 made.wholeWay = std::move(way);

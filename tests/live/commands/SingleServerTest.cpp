@@ -87,8 +87,9 @@ TEST(SingleServer, KnownOnlyByItsPublicAddressItKeepsItsProxyUpAndCrashesAsOnePr
     ClusterFile file = ClusterFile::load(demo.file()).value();
     file.nodes.front().url = file.publicUrl;
     ASSERT_TRUE(file.save(demo.file()).ok());
-    VirtualCommand guide(demo, demo.http,
-                         {u"guide"_s, demo.file(), u"upgrade-with-downtime"_s, u"--to"_s, u"11.7.13"_s, u"--trust"_s});
+    VirtualCommand guide(
+        demo, demo.http,
+        {u"guide"_s, demo.file(), u"upgrade-with-downtime"_s, u"--to"_s, u"11.7.13"_s, u"--trust"_s, u"--details"_s});
     EXPECT_EQ(guide.status(), 1);
     EXPECT_TRUE(guide.out.contains("systemctl stop mattermost") && !guide.out.contains("stop nginx"))
         << guide.out.toStdString();

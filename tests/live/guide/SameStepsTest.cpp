@@ -205,8 +205,10 @@ TEST_P(SameSteps, FromCommandAndWindow)
             EXPECT_TRUE(all.contains(u"our-own"));
         if (request.form.strategy == u"all-but-one" && proxy() != u"nginx" && !all.isEmpty())
             EXPECT_TRUE(all.contains(u"id-app2")) << "each node of a group is drained";
-        if (request.form.procedure == u"config-repair" || request.form.kind().disablesPlugin())
+        if (request.form.procedure == u"config-repair")
             EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("needs a token"));
+        else if (request.form.kind().disablesPlugin())
+            EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("the plugins could not be read"));
         else if (request.form.procedure == u"upgrade-database" && installation() != u"docker")
             EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("has replicas"));
         else if (installation() != u"docker" || request.form.procedure == u"restart")
