@@ -118,7 +118,7 @@ private:
             : !uncheckedOf(m_state).empty()
                 ? QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}. Some conditions could not be checked.")
                 : QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}.");
-        const QString headline = m_phrases.say({text}, {{"time", time(m_state.endedAt)}});
+        QString headline = m_phrases.say({text}, {{"time", time(m_state.endedAt)}});
         const QJsonObject hold = priorAccountOf(*m_state.plan).value(u"hold").toObject();
         if (hold.isEmpty())
             return headline;
