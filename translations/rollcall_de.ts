@@ -2118,14 +2118,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Type %1 to start</source>
         <translation>Geben Sie zum Starten %1 ein</translation>
     </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>Ja</translation>
-    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3221,14 +3213,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>Done.</source>
-        <translation>Erledigt.</translation>
-    </message>
-    <message>
-        <source>Not begun</source>
-        <translation>Nicht begonnen</translation>
-    </message>
-    <message>
         <source>%1 nodes</source>
         <translation>%1 Knoten</translation>
     </message>
@@ -3273,10 +3257,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Spätere Schritte</translation>
     </message>
     <message>
-        <source>Now on %1.</source>
-        <translation>Jetzt auf Version %1.</translation>
-    </message>
-    <message>
         <source>The run has stopped. %1</source>
         <translation>Der Durchlauf wurde gestoppt. %1</translation>
     </message>
@@ -3303,6 +3283,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>%1 (paused)</source>
         <translation>%1 (pausiert)</translation>
+    </message>
+    <message>
+        <source>This step has failed: %1</source>
+        <translation>Dieser Schritt ist fehlgeschlagen: %1</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3434,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Switch to the backup</source>
         <translation>Auf die Sicherung umstellen</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>Passwort eingeben…</translation>
     </message>
 </context>
 <context>
@@ -3688,10 +3676,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Davon hängt ab, ob ein Punkt weiter oben zutrifft.</translation>
     </message>
     <message>
-        <source>%1; %2 could not be made</source>
-        <translation>%1; %2 nicht durchführbar</translation>
-    </message>
-    <message>
         <source>Changes that may concern you · %1</source>
         <translation>Änderungen, die Sie betreffen könnten · %1</translation>
     </message>
@@ -3722,6 +3706,22 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Check Now</source>
         <translation>Jetzt prüfen</translation>
+    </message>
+    <message>
+        <source>What a rollback needs stays on the hosts.</source>
+        <translation>Was zum Zurückrollen nötig ist, bleibt auf den Hosts.</translation>
+    </message>
+    <message>
+        <source>Keep it for as long as you may want to go back.</source>
+        <translation>Behalten Sie es, solange Sie vielleicht zurück möchten.</translation>
+    </message>
+    <message>
+        <source>Clean Up…</source>
+        <translation>Aufräumen…</translation>
+    </message>
+    <message>
+        <source>Steps and checks</source>
+        <translation>Schritte und Prüfungen</translation>
     </message>
 </context>
 <context>
@@ -3924,6 +3924,50 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>In the file, with a restart</source>
         <translation>In der Datei, mit Neustart</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Sicherung</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Download</translation>
+    </message>
+    <message>
+        <source>Take out</source>
+        <translation>Herausnehmen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Installieren</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Put back</source>
+        <translation>Aufnehmen</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Beobachten</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>Aufräumen</translation>
+    </message>
+    <message>
+        <source>Ready, as far as it could be checked: %1</source>
+        <translation>Bereit, soweit es sich prüfen ließ: %1</translation>
     </message>
 </context>
 <context>
@@ -15941,10 +15985,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Konfiguration einspielen.</translation>
     </message>
     <message>
-        <source>Search the running server&apos;s environment.</source>
-        <translation>Umgebung des laufenden Servers durchsuchen.</translation>
-    </message>
-    <message>
         <source>Search the service&apos;s files.</source>
         <translation>Dateien des Dienstes durchsuchen.</translation>
     </message>
@@ -17265,10 +17305,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>Der Probelauf zählt nicht: Seine Sicherung hat das Schema {tried}, diese Datenbank aber {own}. Erproben Sie eine neue Sicherung.</translation>
-    </message>
-    <message>
-        <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation>{problem} Beheben Sie zuerst dieses kritische Problem, es sei denn, das Upgrade löst es.</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
@@ -19703,10 +19739,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollcall kann auf {host} keine Befehle ausführen: {why}</translation>
     </message>
     <message>
-        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
-        <translation>sudo verlangt auf {host} ein Passwort. Erlauben Sie {login} sudo ohne Passwort (NOPASSWD), oder gehen Sie Schritt für Schritt vor.</translation>
-    </message>
-    <message>
         <source>sudo does not work on {host}: {why}</source>
         <translation>sudo funktioniert auf {host} nicht: {why}</translation>
     </message>
@@ -19717,10 +19749,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>On {host} (ssh {login}):</source>
         <translation>Auf {host} (ssh {login}):</translation>
-    </message>
-    <message>
-        <source>The same commands as in step {number}.</source>
-        <translation>Dieselben Befehle wie in Schritt {number}.</translation>
     </message>
     <message>
         <source>On this computer:</source>
@@ -19753,10 +19781,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Rollcall asks again before this step</source>
         <translation>Vor diesem Schritt fragt Rollcall erneut</translation>
-    </message>
-    <message>
-        <source>Only on a hold: {step}</source>
-        <translation>Nur wenn die Änderung angehalten wird: {step}</translation>
     </message>
     <message>
         <source>There is still no answer from {nodes}.</source>
@@ -20812,10 +20836,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Docker läuft auf {node} rootless. Diese Schritte nutzen sudo und würden damit eine andere Engine ansprechen.</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
-        <translation>sudo verlangt auf {node} ein Passwort, daher kann Rollcall diese Schritte nicht für Sie ausführen. Erlauben Sie sudo ohne Passwort (NOPASSWD), oder führen Sie die Schritte von Hand aus.</translation>
-    </message>
-    <message>
         <source>The backup does not name its version, so it is not known whether it fits this server.</source>
         <translation>Die Sicherung nennt ihre Version nicht, daher ist unklar, ob sie zu diesem Server passt.</translation>
     </message>
@@ -21164,22 +21184,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Abgebrochen ({time}): {why}</translation>
     </message>
     <message>
-        <source>Complete at {time}, with overridden conditions.</source>
-        <translation>Abgeschlossen ({time}), mit übergangenen Prüfpunkten.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Some conditions could not be checked.</source>
-        <translation>Abgeschlossen ({time}). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. At least one comparison was inconclusive.</source>
-        <translation>Abgeschlossen ({time}). Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Every condition held.</source>
-        <translation>Abgeschlossen ({time}). Alle Prüfpunkte waren erfüllt.</translation>
-    </message>
-    <message>
         <source>How long each node was away</source>
         <translation>Ausfallzeit je Knoten</translation>
     </message>
@@ -21509,14 +21513,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Rollen Sie zurück, um es wieder zu aktivieren. Der nächste Kandidat ist {next}.</translation>
     </message>
     <message>
-        <source>Rolled back at {time}, with overridden conditions.</source>
-        <translation>Zurückgerollt ({time}), mit übergangenen Prüfpunkten.</translation>
-    </message>
-    <message>
-        <source>Rolled back at {time}. Some conditions could not be checked.</source>
-        <translation>Zurückgerollt ({time}). Einige Prüfpunkte ließen sich nicht prüfen.</translation>
-    </message>
-    <message>
         <source>Rolled back at {time}.</source>
         <translation>Zurückgerollt ({time}).</translation>
     </message>
@@ -21695,6 +21691,198 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Disabling it {time} ago did not release the goroutines.</source>
         <translation>Das Deaktivieren vor {time} hat die Goroutinen nicht freigegeben.</translation>
+    </message>
+    <message>
+        <source>These plugins run here, and may break: {value}.</source>
+        <translation>Diese Plugins laufen hier und könnten ausfallen: {value}.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s notes warn of: {value}.</source>
+        <translation>Die Hinweise des Herstellers warnen vor: {value}.</translation>
+    </message>
+    <message>
+        <source>{problem} Fix this critical problem first, unless this is its cure.</source>
+        <translation>{problem} Beheben Sie zuerst dieses kritische Problem, sofern nicht gerade dies es behebt.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
+        <translation>sudo auf {node} funktioniert nicht ohne Passwort. Ein Durchlauf fragt einmal danach.</translation>
+    </message>
+    <message>
+        <source>Upgraded from {from} to {to}.</source>
+        <translation>Von {from} auf {to} aktualisiert.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}.</source>
+        <translation>Abgeschlossen ({time}).</translation>
+    </message>
+    <message>
+        <source>Some conditions were overridden.</source>
+        <translation>Einige Bedingungen wurden übergangen.</translation>
+    </message>
+    <message>
+        <source>Some conditions could not be checked.</source>
+        <translation>Einige Bedingungen ließen sich nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>At least one comparison was inconclusive.</source>
+        <translation>Mindestens ein Vergleich blieb ohne Ergebnis.</translation>
+    </message>
+    <message>
+        <source>for the rollback</source>
+        <translation>für das Zurückrollen</translation>
+    </message>
+    <message>
+        <source>from start to end</source>
+        <translation>von Anfang bis Ende</translation>
+    </message>
+    <message>
+        <source>longest gap in service</source>
+        <translation>längste Unterbrechung</translation>
+    </message>
+    <message>
+        <source>No downtime</source>
+        <translation>Kein Ausfall</translation>
+    </message>
+    <message>
+        <source>seen through the proxy</source>
+        <translation>über den Proxy beobachtet</translation>
+    </message>
+    <message>
+        <source>{part} of {whole}</source>
+        <translation>{part} von {whole}</translation>
+    </message>
+    <message>
+        <source>test requests failed</source>
+        <translation>Testanfragen fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>requests of users failed</source>
+        <translation>Anfragen von Benutzern fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password for {login}.</source>
+        <translation>sudo auf {host} verlangt ein Passwort für {login}.</translation>
+    </message>
+    <message>
+        <source>sudo needs a password.</source>
+        <translation>sudo verlangt ein Passwort.</translation>
+    </message>
+    <message>
+        <source>{first}, then in turn {nodes}</source>
+        <translation>{first}, dann nacheinander {nodes}</translation>
+    </message>
+    <message>
+        <source>Only on a hold</source>
+        <translation>Nur beim Anhalten</translation>
+    </message>
+    <message>
+        <source>For {nodes}, with these values:</source>
+        <translation>Für {nodes} mit diesen Werten:</translation>
+    </message>
+    <message>
+        <source>{version} is out.</source>
+        <translation>{version} ist erschienen.</translation>
+    </message>
+    <message>
+        <source>Changes a node&apos;s line in the configuration of nginx.</source>
+        <translation>Ändert die Zeile eines Knotens in der Konfiguration von nginx.</translation>
+    </message>
+    <message>
+        <source>Changes the image&apos;s tag in the variables of Compose.</source>
+        <translation>Ändert das Tag des Images in den Variablen von Compose.</translation>
+    </message>
+    <message>
+        <source>Changes the level of the log in the configuration file.</source>
+        <translation>Ändert die Protokollstufe in der Konfigurationsdatei.</translation>
+    </message>
+    <message>
+        <source>Changes the plugin&apos;s state in the configuration file.</source>
+        <translation>Ändert den Zustand des Plugins in der Konfigurationsdatei.</translation>
+    </message>
+    <message>
+        <source>Deletes all packages in the cache of apt.</source>
+        <translation>Löscht alle Pakete im Cache von apt.</translation>
+    </message>
+    <message>
+        <source>Deletes any copy of the database that an earlier attempt has left.</source>
+        <translation>Löscht eine Kopie der Datenbank, falls ein früherer Versuch eine hinterlassen hat.</translation>
+    </message>
+    <message>
+        <source>Deletes its own download.</source>
+        <translation>Löscht den eigenen Download.</translation>
+    </message>
+    <message>
+        <source>Deletes the chosen items for good.</source>
+        <translation>Löscht die gewählten Einträge endgültig.</translation>
+    </message>
+    <message>
+        <source>Deletes the program on the new node. Its data stays.</source>
+        <translation>Löscht das Programm auf dem neuen Knoten. Seine Daten bleiben.</translation>
+    </message>
+    <message>
+        <source>Deletes the restored copy, which nobody has used.</source>
+        <translation>Löscht die wiederhergestellte Kopie, die niemand benutzt hat.</translation>
+    </message>
+    <message>
+        <source>Deletes the service&apos;s unit on the new node.</source>
+        <translation>Löscht die Unit des Dienstes auf dem neuen Knoten.</translation>
+    </message>
+    <message>
+        <source>Goes back to the old database, and deletes the copy if it was never used.</source>
+        <translation>Kehrt zur alten Datenbank zurück und löscht die Kopie, falls sie nie benutzt wurde.</translation>
+    </message>
+    <message>
+        <source>Replaces .env, and keeps the one that it replaces.</source>
+        <translation>Ersetzt .env und behält die ersetzte Datei.</translation>
+    </message>
+    <message>
+        <source>Replaces GitLab&apos;s package.</source>
+        <translation>Ersetzt das Paket von GitLab.</translation>
+    </message>
+    <message>
+        <source>Replaces Mattermost&apos;s package.</source>
+        <translation>Ersetzt das Paket von Mattermost.</translation>
+    </message>
+    <message>
+        <source>Replaces any program on the new node. Its data stays.</source>
+        <translation>Ersetzt ein vorhandenes Programm auf dem neuen Knoten. Seine Daten bleiben.</translation>
+    </message>
+    <message>
+        <source>Replaces the active configuration in the database. The old one stays.</source>
+        <translation>Ersetzt die aktive Konfiguration in der Datenbank. Die alte bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Replaces the configuration file. A copy of the old one stays.</source>
+        <translation>Ersetzt die Konfigurationsdatei. Eine Kopie der alten bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Replaces the database with its copy from before the upgrade.</source>
+        <translation>Ersetzt die Datenbank durch ihre Kopie von vor dem Upgrade.</translation>
+    </message>
+    <message>
+        <source>Replaces the database, and keeps what it replaces.</source>
+        <translation>Ersetzt die Datenbank und behält die bisherige.</translation>
+    </message>
+    <message>
+        <source>Replaces the old primary&apos;s data, and keeps what it replaces.</source>
+        <translation>Ersetzt die Daten des alten Primärservers und behält die bisherigen.</translation>
+    </message>
+    <message>
+        <source>Replaces the program with the old one.</source>
+        <translation>Ersetzt das Programm durch das alte.</translation>
+    </message>
+    <message>
+        <source>Replaces the program, and keeps the old one.</source>
+        <translation>Ersetzt das Programm und behält das alte.</translation>
+    </message>
+    <message>
+        <source>Replaces the service&apos;s unit on the new node.</source>
+        <translation>Ersetzt die Unit des Dienstes auf dem neuen Knoten.</translation>
+    </message>
+    <message>
+        <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
+        <translation>Ersetzt Uploads, Plugins und Einstellungen und behält die bisherigen.</translation>
     </message>
 </context>
 <context>
@@ -24665,10 +24853,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Zurückrollen…</translation>
     </message>
     <message>
-        <source>&amp;New Procedure</source>
-        <translation>&amp;Neues Verfahren</translation>
-    </message>
-    <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>Der Tastendruck kam zu früh und wurde ignoriert. Warten Sie kurz und drücken Sie erneut.</translation>
     </message>
@@ -24731,6 +24915,30 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>Um die Schritte auszuführen, braucht Rollcall ssh-Zugänge. Tragen Sie sie auf der Seite Einrichtung ein.</translation>
+    </message>
+    <message>
+        <source>Copy Summary</source>
+        <translation>Zusammenfassung kopieren</translation>
+    </message>
+    <message>
+        <source>A few lines to paste into a chat</source>
+        <translation>Ein paar Zeilen zum Einfügen in einen Chat</translation>
+    </message>
+    <message>
+        <source>Copied the summary.</source>
+        <translation>Zusammenfassung kopiert.</translation>
+    </message>
+    <message>
+        <source>It Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Pauses, and shows what has changed and the ways on</source>
+        <translation>Pausiert und zeigt, was sich geändert hat und wie es weitergehen kann</translation>
+    </message>
+    <message>
+        <source>&amp;Done</source>
+        <translation>&amp;Fertig</translation>
     </message>
 </context>
 <context>
@@ -24917,6 +25125,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Overdue</source>
         <translation>Überfällig</translation>
+    </message>
+    <message>
+        <source>Security fixes</source>
+        <translation>Sicherheitskorrekturen</translation>
     </message>
 </context>
 <context>
@@ -27047,6 +27259,30 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>To the API of %1, with Rollcall&apos;s token</source>
         <translation>An die API von %1, mit dem Token von Rollcall</translation>
     </message>
+    <message>
+        <source>&amp;Run the Upgrade</source>
+        <translation>Upgrade a&amp;usführen</translation>
+    </message>
+    <message>
+        <source>Name a new folder for the scripts</source>
+        <translation>Neuen Ordner für die Skripte benennen</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Rollcall keeps it in memory for this procedure, and stores it nowhere.</source>
+        <translation>Rollcall behält es für diesen Ablauf im Arbeitsspeicher und speichert es nirgends.</translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation>Passwort für sudo</translation>
+    </message>
+    <message>
+        <source>&amp;Go On</source>
+        <translation>&amp;Weiter</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27548,6 +27784,45 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Versions and support dates were updated.</source>
         <translation>Versionen und Supportfristen wurden aktualisiert.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ReviewView</name>
+    <message>
+        <source>In short</source>
+        <translation>Kurz gesagt</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Export Scripts…</source>
+        <translation>Skripte exportieren…</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Geben Sie zur Bestätigung %1 ein</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>About this run</source>
+        <translation>Zu diesem Durchlauf</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>How a run works</source>
+        <translation>So läuft ein Durchlauf ab</translation>
     </message>
 </context>
 <context>

@@ -2118,14 +2118,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Type %1 to start</source>
         <translation>Escriba %1 para empezar</translation>
     </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>Sí</translation>
-    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3221,14 +3213,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>Done.</source>
-        <translation>Hecho.</translation>
-    </message>
-    <message>
-        <source>Not begun</source>
-        <translation>Sin empezar</translation>
-    </message>
-    <message>
         <source>%1 nodes</source>
         <translation>%1 nodos</translation>
     </message>
@@ -3273,10 +3257,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Pasos siguientes</translation>
     </message>
     <message>
-        <source>Now on %1.</source>
-        <translation>Ya en la versión %1.</translation>
-    </message>
-    <message>
         <source>The run has stopped. %1</source>
         <translation>La ejecución se ha detenido. %1</translation>
     </message>
@@ -3303,6 +3283,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>%1 (paused)</source>
         <translation>%1 (en pausa)</translation>
+    </message>
+    <message>
+        <source>This step has failed: %1</source>
+        <translation>Este paso ha fallado: %1</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3434,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Switch to the backup</source>
         <translation>Cambiar a la copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>Introducir la contraseña…</translation>
     </message>
 </context>
 <context>
@@ -3688,10 +3676,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>De ello depende que se aplique un punto anterior.</translation>
     </message>
     <message>
-        <source>%1; %2 could not be made</source>
-        <translation>%1; %2 sin poder realizarse</translation>
-    </message>
-    <message>
         <source>Changes that may concern you · %1</source>
         <translation>Cambios que pueden afectarle · %1</translation>
     </message>
@@ -3722,6 +3706,22 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Check Now</source>
         <translation>Comprobar ahora</translation>
+    </message>
+    <message>
+        <source>What a rollback needs stays on the hosts.</source>
+        <translation>Lo necesario para revertir se queda en los hosts.</translation>
+    </message>
+    <message>
+        <source>Keep it for as long as you may want to go back.</source>
+        <translation>Consérvelo mientras pueda querer volver atrás.</translation>
+    </message>
+    <message>
+        <source>Clean Up…</source>
+        <translation>Limpiar…</translation>
+    </message>
+    <message>
+        <source>Steps and checks</source>
+        <translation>Pasos y comprobaciones</translation>
     </message>
 </context>
 <context>
@@ -3924,6 +3924,50 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>In the file, with a restart</source>
         <translation>En el archivo, con reinicio</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Copia</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Descarga</translation>
+    </message>
+    <message>
+        <source>Take out</source>
+        <translation>Retirar</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Detener</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Instalar</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Iniciar</translation>
+    </message>
+    <message>
+        <source>Put back</source>
+        <translation>Reponer</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Observar</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Comprobar</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>Limpiar</translation>
+    </message>
+    <message>
+        <source>Ready, as far as it could be checked: %1</source>
+        <translation>Listo, hasta donde se pudo comprobar: %1</translation>
     </message>
 </context>
 <context>
@@ -15941,10 +15985,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Instalar la configuración.</translation>
     </message>
     <message>
-        <source>Search the running server&apos;s environment.</source>
-        <translation>Buscar en el entorno del servidor en ejecución.</translation>
-    </message>
-    <message>
         <source>Search the service&apos;s files.</source>
         <translation>Buscar en los archivos del servicio.</translation>
     </message>
@@ -17265,10 +17305,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>La prueba no se usa: su copia de seguridad tiene el esquema {tried}, pero esta base de datos tiene {own}. Pruebe con una nueva.</translation>
-    </message>
-    <message>
-        <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation>{problem} Resuelva primero este problema crítico, salvo que la actualización sea la solución.</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
@@ -19703,10 +19739,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Rollcall no puede ejecutar comandos en {host}: {why}</translation>
     </message>
     <message>
-        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
-        <translation>sudo pide contraseña en {host}. Permita que {login} lo use sin ella (NOPASSWD) o vaya paso a paso.</translation>
-    </message>
-    <message>
         <source>sudo does not work on {host}: {why}</source>
         <translation>sudo no funciona en {host}: {why}</translation>
     </message>
@@ -19717,10 +19749,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>On {host} (ssh {login}):</source>
         <translation>En {host} (ssh {login}):</translation>
-    </message>
-    <message>
-        <source>The same commands as in step {number}.</source>
-        <translation>Los mismos comandos que en el paso {number}.</translation>
     </message>
     <message>
         <source>On this computer:</source>
@@ -19753,10 +19781,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Rollcall asks again before this step</source>
         <translation>Rollcall vuelve a preguntar antes de este paso</translation>
-    </message>
-    <message>
-        <source>Only on a hold: {step}</source>
-        <translation>Solo si queda en espera: {step}</translation>
     </message>
     <message>
         <source>There is still no answer from {nodes}.</source>
@@ -20812,10 +20836,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Docker se ejecuta en modo rootless en {node}. Estos pasos usan sudo, con lo que accederían a otro motor.</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
-        <translation>sudo exige contraseña en {node}, así que Rollcall no puede ejecutar estos pasos por usted. Permita sudo sin contraseña (NOPASSWD) o sígalos a mano.</translation>
-    </message>
-    <message>
         <source>The backup does not name its version, so it is not known whether it fits this server.</source>
         <translation>La copia de seguridad no indica su versión, así que no se sabe si es compatible con este servidor.</translation>
     </message>
@@ -21164,22 +21184,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Abortado ({time}): {why}</translation>
     </message>
     <message>
-        <source>Complete at {time}, with overridden conditions.</source>
-        <translation>Completado ({time}), con condiciones omitidas.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Some conditions could not be checked.</source>
-        <translation>Completado ({time}). Algunas condiciones no se pudieron comprobar.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. At least one comparison was inconclusive.</source>
-        <translation>Completado ({time}). Al menos una comparación no fue concluyente.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Every condition held.</source>
-        <translation>Completado ({time}). Se cumplieron todas las condiciones.</translation>
-    </message>
-    <message>
         <source>How long each node was away</source>
         <translation>Tiempo fuera de servicio de cada nodo</translation>
     </message>
@@ -21509,14 +21513,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Revierta para reactivarlo. El siguiente candidato es {next}.</translation>
     </message>
     <message>
-        <source>Rolled back at {time}, with overridden conditions.</source>
-        <translation>Revertido ({time}), con condiciones omitidas.</translation>
-    </message>
-    <message>
-        <source>Rolled back at {time}. Some conditions could not be checked.</source>
-        <translation>Revertido ({time}). Algunas condiciones no se pudieron comprobar.</translation>
-    </message>
-    <message>
         <source>Rolled back at {time}.</source>
         <translation>Revertido ({time}).</translation>
     </message>
@@ -21695,6 +21691,198 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Disabling it {time} ago did not release the goroutines.</source>
         <translation>Desactivarlo hace {time} no liberó las goroutines.</translation>
+    </message>
+    <message>
+        <source>These plugins run here, and may break: {value}.</source>
+        <translation>Estos plugins se ejecutan aquí y podrían dejar de funcionar: {value}.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s notes warn of: {value}.</source>
+        <translation>Las notas del fabricante advierten sobre: {value}.</translation>
+    </message>
+    <message>
+        <source>{problem} Fix this critical problem first, unless this is its cure.</source>
+        <translation>{problem} Resuelva primero este problema crítico, salvo que esto sea su remedio.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
+        <translation>sudo en {node} no funciona sin contraseña. La ejecución la pide una vez.</translation>
+    </message>
+    <message>
+        <source>Upgraded from {from} to {to}.</source>
+        <translation>Actualizado de {from} a {to}.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}.</source>
+        <translation>Completado ({time}).</translation>
+    </message>
+    <message>
+        <source>Some conditions were overridden.</source>
+        <translation>Se omitieron algunas condiciones.</translation>
+    </message>
+    <message>
+        <source>Some conditions could not be checked.</source>
+        <translation>Algunas condiciones no se pudieron comprobar.</translation>
+    </message>
+    <message>
+        <source>At least one comparison was inconclusive.</source>
+        <translation>Al menos una comparación no fue concluyente.</translation>
+    </message>
+    <message>
+        <source>for the rollback</source>
+        <translation>para revertir</translation>
+    </message>
+    <message>
+        <source>from start to end</source>
+        <translation>de principio a fin</translation>
+    </message>
+    <message>
+        <source>longest gap in service</source>
+        <translation>interrupción más larga</translation>
+    </message>
+    <message>
+        <source>No downtime</source>
+        <translation>Sin interrupción</translation>
+    </message>
+    <message>
+        <source>seen through the proxy</source>
+        <translation>observada a través del proxy</translation>
+    </message>
+    <message>
+        <source>{part} of {whole}</source>
+        <translation>{part} de {whole}</translation>
+    </message>
+    <message>
+        <source>test requests failed</source>
+        <translation>solicitudes de prueba fallidas</translation>
+    </message>
+    <message>
+        <source>requests of users failed</source>
+        <translation>solicitudes de usuarios fallidas</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password for {login}.</source>
+        <translation>sudo en {host} pide una contraseña para {login}.</translation>
+    </message>
+    <message>
+        <source>sudo needs a password.</source>
+        <translation>sudo pide una contraseña.</translation>
+    </message>
+    <message>
+        <source>{first}, then in turn {nodes}</source>
+        <translation>{first} y después, por turnos, {nodes}</translation>
+    </message>
+    <message>
+        <source>Only on a hold</source>
+        <translation>Solo si se pone en espera</translation>
+    </message>
+    <message>
+        <source>For {nodes}, with these values:</source>
+        <translation>Para {nodes}, con estos valores:</translation>
+    </message>
+    <message>
+        <source>{version} is out.</source>
+        <translation>Ya está disponible {version}.</translation>
+    </message>
+    <message>
+        <source>Changes a node&apos;s line in the configuration of nginx.</source>
+        <translation>Cambia la línea de un nodo en la configuración de nginx.</translation>
+    </message>
+    <message>
+        <source>Changes the image&apos;s tag in the variables of Compose.</source>
+        <translation>Cambia la etiqueta de la imagen en las variables de Compose.</translation>
+    </message>
+    <message>
+        <source>Changes the level of the log in the configuration file.</source>
+        <translation>Cambia el nivel de registro en el archivo de configuración.</translation>
+    </message>
+    <message>
+        <source>Changes the plugin&apos;s state in the configuration file.</source>
+        <translation>Cambia el estado del plugin en el archivo de configuración.</translation>
+    </message>
+    <message>
+        <source>Deletes all packages in the cache of apt.</source>
+        <translation>Elimina todos los paquetes de la caché de apt.</translation>
+    </message>
+    <message>
+        <source>Deletes any copy of the database that an earlier attempt has left.</source>
+        <translation>Elimina cualquier copia de la base de datos que haya dejado un intento anterior.</translation>
+    </message>
+    <message>
+        <source>Deletes its own download.</source>
+        <translation>Elimina su propia descarga.</translation>
+    </message>
+    <message>
+        <source>Deletes the chosen items for good.</source>
+        <translation>Elimina definitivamente los elementos elegidos.</translation>
+    </message>
+    <message>
+        <source>Deletes the program on the new node. Its data stays.</source>
+        <translation>Elimina el programa del nuevo nodo. Sus datos se conservan.</translation>
+    </message>
+    <message>
+        <source>Deletes the restored copy, which nobody has used.</source>
+        <translation>Elimina la copia restaurada, que nadie ha usado.</translation>
+    </message>
+    <message>
+        <source>Deletes the service&apos;s unit on the new node.</source>
+        <translation>Elimina la unidad del servicio en el nuevo nodo.</translation>
+    </message>
+    <message>
+        <source>Goes back to the old database, and deletes the copy if it was never used.</source>
+        <translation>Vuelve a la base de datos anterior y elimina la copia si nunca se usó.</translation>
+    </message>
+    <message>
+        <source>Replaces .env, and keeps the one that it replaces.</source>
+        <translation>Sustituye .env y conserva el archivo sustituido.</translation>
+    </message>
+    <message>
+        <source>Replaces GitLab&apos;s package.</source>
+        <translation>Sustituye el paquete de GitLab.</translation>
+    </message>
+    <message>
+        <source>Replaces Mattermost&apos;s package.</source>
+        <translation>Sustituye el paquete de Mattermost.</translation>
+    </message>
+    <message>
+        <source>Replaces any program on the new node. Its data stays.</source>
+        <translation>Sustituye el programa que haya en el nuevo nodo. Sus datos se conservan.</translation>
+    </message>
+    <message>
+        <source>Replaces the active configuration in the database. The old one stays.</source>
+        <translation>Sustituye la configuración activa en la base de datos. La anterior se conserva.</translation>
+    </message>
+    <message>
+        <source>Replaces the configuration file. A copy of the old one stays.</source>
+        <translation>Sustituye el archivo de configuración. Se conserva una copia del anterior.</translation>
+    </message>
+    <message>
+        <source>Replaces the database with its copy from before the upgrade.</source>
+        <translation>Sustituye la base de datos por su copia anterior a la actualización.</translation>
+    </message>
+    <message>
+        <source>Replaces the database, and keeps what it replaces.</source>
+        <translation>Sustituye la base de datos y conserva la anterior.</translation>
+    </message>
+    <message>
+        <source>Replaces the old primary&apos;s data, and keeps what it replaces.</source>
+        <translation>Sustituye los datos del antiguo primario y conserva los anteriores.</translation>
+    </message>
+    <message>
+        <source>Replaces the program with the old one.</source>
+        <translation>Sustituye el programa por el anterior.</translation>
+    </message>
+    <message>
+        <source>Replaces the program, and keeps the old one.</source>
+        <translation>Sustituye el programa y conserva el anterior.</translation>
+    </message>
+    <message>
+        <source>Replaces the service&apos;s unit on the new node.</source>
+        <translation>Sustituye la unidad del servicio en el nuevo nodo.</translation>
+    </message>
+    <message>
+        <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
+        <translation>Sustituye los archivos subidos, los plugins y los ajustes, y conserva los anteriores.</translation>
     </message>
 </context>
 <context>
@@ -24665,10 +24853,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Revertir…</translation>
     </message>
     <message>
-        <source>&amp;New Procedure</source>
-        <translation>&amp;Nuevo procedimiento</translation>
-    </message>
-    <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>La tecla se pulsó demasiado pronto y se ignoró. Espere un momento y vuelva a pulsarla.</translation>
     </message>
@@ -24731,6 +24915,30 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>Para ejecutar los pasos, Rollcall necesita accesos ssh. Añádalos en la página Accesos.</translation>
+    </message>
+    <message>
+        <source>Copy Summary</source>
+        <translation>Copiar resumen</translation>
+    </message>
+    <message>
+        <source>A few lines to paste into a chat</source>
+        <translation>Unas líneas para pegar en un chat</translation>
+    </message>
+    <message>
+        <source>Copied the summary.</source>
+        <translation>Resumen copiado.</translation>
+    </message>
+    <message>
+        <source>It Failed</source>
+        <translation>Ha fallado</translation>
+    </message>
+    <message>
+        <source>Pauses, and shows what has changed and the ways on</source>
+        <translation>Pausa y muestra qué ha cambiado y cómo seguir</translation>
+    </message>
+    <message>
+        <source>&amp;Done</source>
+        <translation>&amp;Listo</translation>
     </message>
 </context>
 <context>
@@ -24917,6 +25125,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Overdue</source>
         <translation>Vencido</translation>
+    </message>
+    <message>
+        <source>Security fixes</source>
+        <translation>Correcciones de seguridad</translation>
     </message>
 </context>
 <context>
@@ -27047,6 +27259,30 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>To the API of %1, with Rollcall&apos;s token</source>
         <translation>A la API de %1, con el token de Rollcall</translation>
     </message>
+    <message>
+        <source>&amp;Run the Upgrade</source>
+        <translation>&amp;Iniciar actualización</translation>
+    </message>
+    <message>
+        <source>Name a new folder for the scripts</source>
+        <translation>Indique una carpeta nueva para los scripts</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Contraseña</translation>
+    </message>
+    <message>
+        <source>Rollcall keeps it in memory for this procedure, and stores it nowhere.</source>
+        <translation>Rollcall la mantiene en memoria durante este procedimiento y no la guarda en ningún sitio.</translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation>Contraseña de sudo</translation>
+    </message>
+    <message>
+        <source>&amp;Go On</source>
+        <translation>&amp;Continuar</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27548,6 +27784,45 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Versions and support dates were updated.</source>
         <translation>Se actualizaron las versiones y las fechas de soporte.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ReviewView</name>
+    <message>
+        <source>In short</source>
+        <translation>En resumen</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Atrás</translation>
+    </message>
+    <message>
+        <source>Export Scripts…</source>
+        <translation>Exportar scripts…</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Escriba %1 para confirmar</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>About this run</source>
+        <translation>Acerca de esta ejecución</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Sí</translation>
+    </message>
+    <message>
+        <source>How a run works</source>
+        <translation>Cómo funciona una ejecución</translation>
     </message>
 </context>
 <context>

@@ -2118,14 +2118,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Type %1 to start</source>
         <translation>Saisissez %1 pour démarrer</translation>
     </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>Oui</translation>
-    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3221,14 +3213,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>Done.</source>
-        <translation>Terminé.</translation>
-    </message>
-    <message>
-        <source>Not begun</source>
-        <translation>Pas commencé</translation>
-    </message>
-    <message>
         <source>%1 nodes</source>
         <translation>%1 nœuds</translation>
     </message>
@@ -3273,10 +3257,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Étapes suivantes</translation>
     </message>
     <message>
-        <source>Now on %1.</source>
-        <translation>Désormais en version %1.</translation>
-    </message>
-    <message>
         <source>The run has stopped. %1</source>
         <translation>L’exécution s’est arrêtée. %1</translation>
     </message>
@@ -3303,6 +3283,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>%1 (paused)</source>
         <translation>%1 (en pause)</translation>
+    </message>
+    <message>
+        <source>This step has failed: %1</source>
+        <translation>Cette étape a échoué : %1</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3434,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Switch to the backup</source>
         <translation>Basculer sur la sauvegarde</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>Saisir le mot de passe…</translation>
     </message>
 </context>
 <context>
@@ -3688,10 +3676,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>La réponse détermine si un point ci-dessus s’applique.</translation>
     </message>
     <message>
-        <source>%1; %2 could not be made</source>
-        <translation>%1&#xa0;; non effectuées&#xa0;: %2</translation>
-    </message>
-    <message>
         <source>Changes that may concern you · %1</source>
         <translation>Changements pouvant vous concerner · %1</translation>
     </message>
@@ -3722,6 +3706,22 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Check Now</source>
         <translation>Vérifier maintenant</translation>
+    </message>
+    <message>
+        <source>What a rollback needs stays on the hosts.</source>
+        <translation>Ce qu’il faut pour revenir en arrière reste sur les hôtes.</translation>
+    </message>
+    <message>
+        <source>Keep it for as long as you may want to go back.</source>
+        <translation>Gardez-le tant que vous pourriez vouloir revenir en arrière.</translation>
+    </message>
+    <message>
+        <source>Clean Up…</source>
+        <translation>Nettoyer…</translation>
+    </message>
+    <message>
+        <source>Steps and checks</source>
+        <translation>Étapes et vérifications</translation>
     </message>
 </context>
 <context>
@@ -3924,6 +3924,50 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>In the file, with a restart</source>
         <translation>Dans le fichier, avec redémarrage</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Sauvegarde</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Téléchargement</translation>
+    </message>
+    <message>
+        <source>Take out</source>
+        <translation>Retirer</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Arrêter</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Installer</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Démarrer</translation>
+    </message>
+    <message>
+        <source>Put back</source>
+        <translation>Remettre</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Observer</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Vérifier</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>Nettoyer</translation>
+    </message>
+    <message>
+        <source>Ready, as far as it could be checked: %1</source>
+        <translation>Prêt, pour ce qui a pu être vérifié : %1</translation>
     </message>
 </context>
 <context>
@@ -15941,10 +15985,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Mettre la configuration en place.</translation>
     </message>
     <message>
-        <source>Search the running server&apos;s environment.</source>
-        <translation>Chercher dans l’environnement du serveur en marche.</translation>
-    </message>
-    <message>
         <source>Search the service&apos;s files.</source>
         <translation>Chercher dans les fichiers du service.</translation>
     </message>
@@ -17265,10 +17305,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>L’essai n’est pas utilisé&#xa0;: sa sauvegarde a le schéma {tried}, mais cette base a {own}. Essayez une nouvelle sauvegarde.</translation>
-    </message>
-    <message>
-        <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation>{problem} Corrigez d’abord ce problème critique, sauf si la mise à niveau le résout.</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
@@ -19703,10 +19739,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Rollcall ne peut pas exécuter de commandes sur {host}&#xa0;: {why}</translation>
     </message>
     <message>
-        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
-        <translation>sudo demande un mot de passe sur {host}. Autorisez {login} à l’utiliser sans mot de passe (NOPASSWD), ou procédez étape par étape.</translation>
-    </message>
-    <message>
         <source>sudo does not work on {host}: {why}</source>
         <translation>sudo ne fonctionne pas sur {host}&#xa0;: {why}</translation>
     </message>
@@ -19717,10 +19749,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>On {host} (ssh {login}):</source>
         <translation>Sur {host} (ssh {login})&#xa0;:</translation>
-    </message>
-    <message>
-        <source>The same commands as in step {number}.</source>
-        <translation>Les mêmes commandes qu’à l’étape {number}.</translation>
     </message>
     <message>
         <source>On this computer:</source>
@@ -19753,10 +19781,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Rollcall asks again before this step</source>
         <translation>Rollcall redemande votre accord avant cette étape</translation>
-    </message>
-    <message>
-        <source>Only on a hold: {step}</source>
-        <translation>Seulement en cas de mise en suspens&#xa0;: {step}</translation>
     </message>
     <message>
         <source>There is still no answer from {nodes}.</source>
@@ -20812,10 +20836,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Docker est en mode rootless sur {node}. Ces étapes utilisent sudo et s’adresseraient donc à un autre moteur.</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
-        <translation>sudo exige un mot de passe sur {node} ; Rollcall ne peut donc pas exécuter ces étapes pour vous. Autorisez sudo sans mot de passe (NOPASSWD), ou suivez-les à la main.</translation>
-    </message>
-    <message>
         <source>The backup does not name its version, so it is not known whether it fits this server.</source>
         <translation>La sauvegarde n’indique pas sa version ; on ne sait donc pas si elle convient à ce serveur.</translation>
     </message>
@@ -21164,22 +21184,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Procédure abandonnée ({time})&#xa0;: {why}</translation>
     </message>
     <message>
-        <source>Complete at {time}, with overridden conditions.</source>
-        <translation>Procédure terminée ({time}), avec des conditions ignorées.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Some conditions could not be checked.</source>
-        <translation>Procédure terminée ({time}). Certaines conditions n’ont pas pu être vérifiées.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. At least one comparison was inconclusive.</source>
-        <translation>Procédure terminée ({time}). Au moins une comparaison n’a pas été concluante.</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Every condition held.</source>
-        <translation>Procédure terminée ({time}). Toutes les conditions ont été remplies.</translation>
-    </message>
-    <message>
         <source>How long each node was away</source>
         <translation>Indisponibilité de chaque nœud</translation>
     </message>
@@ -21509,14 +21513,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Revenez en arrière pour le réactiver. Le prochain candidat est {next}.</translation>
     </message>
     <message>
-        <source>Rolled back at {time}, with overridden conditions.</source>
-        <translation>Retour en arrière effectué ({time}), avec des conditions ignorées.</translation>
-    </message>
-    <message>
-        <source>Rolled back at {time}. Some conditions could not be checked.</source>
-        <translation>Retour en arrière effectué ({time}). Certaines conditions n’ont pas pu être vérifiées.</translation>
-    </message>
-    <message>
         <source>Rolled back at {time}.</source>
         <translation>Retour en arrière effectué ({time}).</translation>
     </message>
@@ -21695,6 +21691,198 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Disabling it {time} ago did not release the goroutines.</source>
         <translation>Sa désactivation il y a {time} n’a pas libéré les goroutines.</translation>
+    </message>
+    <message>
+        <source>These plugins run here, and may break: {value}.</source>
+        <translation>Ces plugins tournent ici et risquent de ne plus fonctionner : {value}.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s notes warn of: {value}.</source>
+        <translation>Les notes de l’éditeur mettent en garde contre : {value}.</translation>
+    </message>
+    <message>
+        <source>{problem} Fix this critical problem first, unless this is its cure.</source>
+        <translation>{problem} Corrigez d’abord ce problème critique, sauf si ceci en est le remède.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
+        <translation>sudo sur {node} ne fonctionne pas sans mot de passe. L’exécution le demande une fois.</translation>
+    </message>
+    <message>
+        <source>Upgraded from {from} to {to}.</source>
+        <translation>Mis à niveau de {from} vers {to}.</translation>
+    </message>
+    <message>
+        <source>Complete at {time}.</source>
+        <translation>Terminé ({time}).</translation>
+    </message>
+    <message>
+        <source>Some conditions were overridden.</source>
+        <translation>Certaines conditions ont été forcées.</translation>
+    </message>
+    <message>
+        <source>Some conditions could not be checked.</source>
+        <translation>Certaines conditions n’ont pas pu être vérifiées.</translation>
+    </message>
+    <message>
+        <source>At least one comparison was inconclusive.</source>
+        <translation>Au moins une comparaison n’a pas été concluante.</translation>
+    </message>
+    <message>
+        <source>for the rollback</source>
+        <translation>pour le retour en arrière</translation>
+    </message>
+    <message>
+        <source>from start to end</source>
+        <translation>du début à la fin</translation>
+    </message>
+    <message>
+        <source>longest gap in service</source>
+        <translation>plus longue interruption</translation>
+    </message>
+    <message>
+        <source>No downtime</source>
+        <translation>Aucune interruption</translation>
+    </message>
+    <message>
+        <source>seen through the proxy</source>
+        <translation>observée via le proxy</translation>
+    </message>
+    <message>
+        <source>{part} of {whole}</source>
+        <translation>{part} sur {whole}</translation>
+    </message>
+    <message>
+        <source>test requests failed</source>
+        <translation>requêtes de test en échec</translation>
+    </message>
+    <message>
+        <source>requests of users failed</source>
+        <translation>requêtes d’utilisateurs en échec</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password for {login}.</source>
+        <translation>sudo sur {host} demande un mot de passe pour {login}.</translation>
+    </message>
+    <message>
+        <source>sudo needs a password.</source>
+        <translation>sudo demande un mot de passe.</translation>
+    </message>
+    <message>
+        <source>{first}, then in turn {nodes}</source>
+        <translation>{first}, puis tour à tour {nodes}</translation>
+    </message>
+    <message>
+        <source>Only on a hold</source>
+        <translation>Seulement en cas de mise en suspens</translation>
+    </message>
+    <message>
+        <source>For {nodes}, with these values:</source>
+        <translation>Pour {nodes}, avec ces valeurs :</translation>
+    </message>
+    <message>
+        <source>{version} is out.</source>
+        <translation>La version {version} est disponible.</translation>
+    </message>
+    <message>
+        <source>Changes a node&apos;s line in the configuration of nginx.</source>
+        <translation>Modifie la ligne d’un nœud dans la configuration de nginx.</translation>
+    </message>
+    <message>
+        <source>Changes the image&apos;s tag in the variables of Compose.</source>
+        <translation>Modifie le tag de l’image dans les variables de Compose.</translation>
+    </message>
+    <message>
+        <source>Changes the level of the log in the configuration file.</source>
+        <translation>Modifie le niveau du journal dans le fichier de configuration.</translation>
+    </message>
+    <message>
+        <source>Changes the plugin&apos;s state in the configuration file.</source>
+        <translation>Modifie l’état du plugin dans le fichier de configuration.</translation>
+    </message>
+    <message>
+        <source>Deletes all packages in the cache of apt.</source>
+        <translation>Supprime tous les paquets du cache d’apt.</translation>
+    </message>
+    <message>
+        <source>Deletes any copy of the database that an earlier attempt has left.</source>
+        <translation>Supprime toute copie de la base de données laissée par une tentative précédente.</translation>
+    </message>
+    <message>
+        <source>Deletes its own download.</source>
+        <translation>Supprime son propre téléchargement.</translation>
+    </message>
+    <message>
+        <source>Deletes the chosen items for good.</source>
+        <translation>Supprime définitivement les éléments choisis.</translation>
+    </message>
+    <message>
+        <source>Deletes the program on the new node. Its data stays.</source>
+        <translation>Supprime le programme du nouveau nœud. Ses données restent.</translation>
+    </message>
+    <message>
+        <source>Deletes the restored copy, which nobody has used.</source>
+        <translation>Supprime la copie restaurée, que personne n’a utilisée.</translation>
+    </message>
+    <message>
+        <source>Deletes the service&apos;s unit on the new node.</source>
+        <translation>Supprime l’unité du service sur le nouveau nœud.</translation>
+    </message>
+    <message>
+        <source>Goes back to the old database, and deletes the copy if it was never used.</source>
+        <translation>Revient à l’ancienne base de données et supprime la copie si elle n’a jamais servi.</translation>
+    </message>
+    <message>
+        <source>Replaces .env, and keeps the one that it replaces.</source>
+        <translation>Remplace .env et conserve le fichier remplacé.</translation>
+    </message>
+    <message>
+        <source>Replaces GitLab&apos;s package.</source>
+        <translation>Remplace le paquet de GitLab.</translation>
+    </message>
+    <message>
+        <source>Replaces Mattermost&apos;s package.</source>
+        <translation>Remplace le paquet de Mattermost.</translation>
+    </message>
+    <message>
+        <source>Replaces any program on the new node. Its data stays.</source>
+        <translation>Remplace tout programme présent sur le nouveau nœud. Ses données restent.</translation>
+    </message>
+    <message>
+        <source>Replaces the active configuration in the database. The old one stays.</source>
+        <translation>Remplace la configuration active dans la base de données. L’ancienne est conservée.</translation>
+    </message>
+    <message>
+        <source>Replaces the configuration file. A copy of the old one stays.</source>
+        <translation>Remplace le fichier de configuration. Une copie de l’ancien est conservée.</translation>
+    </message>
+    <message>
+        <source>Replaces the database with its copy from before the upgrade.</source>
+        <translation>Remplace la base de données par sa copie d’avant la mise à niveau.</translation>
+    </message>
+    <message>
+        <source>Replaces the database, and keeps what it replaces.</source>
+        <translation>Remplace la base de données et conserve la précédente.</translation>
+    </message>
+    <message>
+        <source>Replaces the old primary&apos;s data, and keeps what it replaces.</source>
+        <translation>Remplace les données de l’ancien primaire et conserve les précédentes.</translation>
+    </message>
+    <message>
+        <source>Replaces the program with the old one.</source>
+        <translation>Remplace le programme par l’ancien.</translation>
+    </message>
+    <message>
+        <source>Replaces the program, and keeps the old one.</source>
+        <translation>Remplace le programme et conserve l’ancien.</translation>
+    </message>
+    <message>
+        <source>Replaces the service&apos;s unit on the new node.</source>
+        <translation>Remplace l’unité du service sur le nouveau nœud.</translation>
+    </message>
+    <message>
+        <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
+        <translation>Remplace les fichiers envoyés, les plugins et les paramètres, et conserve les précédents.</translation>
     </message>
 </context>
 <context>
@@ -24665,10 +24853,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Revenir en arrière…</translation>
     </message>
     <message>
-        <source>&amp;New Procedure</source>
-        <translation>&amp;Nouvelle procédure</translation>
-    </message>
-    <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>La touche a été pressée trop tôt et a été ignorée. Patientez un instant, puis réessayez.</translation>
     </message>
@@ -24731,6 +24915,30 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>Pour exécuter les étapes, Rollcall a besoin d’accès ssh. Ajoutez-les sur la page Accès.</translation>
+    </message>
+    <message>
+        <source>Copy Summary</source>
+        <translation>Copier le résumé</translation>
+    </message>
+    <message>
+        <source>A few lines to paste into a chat</source>
+        <translation>Quelques lignes à coller dans une discussion</translation>
+    </message>
+    <message>
+        <source>Copied the summary.</source>
+        <translation>Résumé copié.</translation>
+    </message>
+    <message>
+        <source>It Failed</source>
+        <translation>Cela a échoué</translation>
+    </message>
+    <message>
+        <source>Pauses, and shows what has changed and the ways on</source>
+        <translation>Met en pause, puis montre ce qui a changé et comment continuer</translation>
+    </message>
+    <message>
+        <source>&amp;Done</source>
+        <translation>&amp;Terminé</translation>
     </message>
 </context>
 <context>
@@ -24917,6 +25125,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Overdue</source>
         <translation>En retard</translation>
+    </message>
+    <message>
+        <source>Security fixes</source>
+        <translation>Correctifs de sécurité</translation>
     </message>
 </context>
 <context>
@@ -27047,6 +27259,30 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <source>To the API of %1, with Rollcall&apos;s token</source>
         <translation>À l’API de %1, avec le jeton de Rollcall</translation>
     </message>
+    <message>
+        <source>&amp;Run the Upgrade</source>
+        <translation>&amp;Démarrer la mise à niveau</translation>
+    </message>
+    <message>
+        <source>Name a new folder for the scripts</source>
+        <translation>Nommer un nouveau dossier pour les scripts</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>Rollcall keeps it in memory for this procedure, and stores it nowhere.</source>
+        <translation>Rollcall le garde en mémoire pour cette procédure et ne l’enregistre nulle part.</translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation>Mot de passe de sudo</translation>
+    </message>
+    <message>
+        <source>&amp;Go On</source>
+        <translation>&amp;Continuer</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27548,6 +27784,45 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Versions and support dates were updated.</source>
         <translation>Les versions et les dates de support ont été mises à jour.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ReviewView</name>
+    <message>
+        <source>In short</source>
+        <translation>En bref</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Retour</translation>
+    </message>
+    <message>
+        <source>Export Scripts…</source>
+        <translation>Exporter les scripts…</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Saisissez %1 pour confirmer</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>About this run</source>
+        <translation>À propos de cette exécution</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Oui</translation>
+    </message>
+    <message>
+        <source>How a run works</source>
+        <translation>Déroulement d’une exécution</translation>
     </message>
 </context>
 <context>

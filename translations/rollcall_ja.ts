@@ -2113,14 +2113,6 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Type %1 to start</source>
         <translation>開始するには %1 と入力してください</translation>
     </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>はい</translation>
-    </message>
 </context>
 <context>
     <name>Duration</name>
@@ -3216,14 +3208,6 @@ Or, after step 1 and mmctl auth login:</source>
 <context>
     <name>GuideProgress</name>
     <message>
-        <source>Done.</source>
-        <translation>完了しました。</translation>
-    </message>
-    <message>
-        <source>Not begun</source>
-        <translation>未着手</translation>
-    </message>
-    <message>
         <source>%1 nodes</source>
         <translation>ノード%1台</translation>
     </message>
@@ -3268,10 +3252,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>以降のステップ</translation>
     </message>
     <message>
-        <source>Now on %1.</source>
-        <translation>%1で稼働中です。</translation>
-    </message>
-    <message>
         <source>The run has stopped. %1</source>
         <translation>自動実行が停止しました。%1</translation>
     </message>
@@ -3298,6 +3278,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>%1 (paused)</source>
         <translation>%1（一時停止中）</translation>
+    </message>
+    <message>
+        <source>This step has failed: %1</source>
+        <translation>この手順は失敗しました: %1</translation>
     </message>
 </context>
 <context>
@@ -3445,6 +3429,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Switch to the backup</source>
         <translation>バックアップに切り替える</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>パスワードを入力…</translation>
     </message>
 </context>
 <context>
@@ -3680,10 +3668,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>上記の項目が該当するかどうかが、これで決まります。</translation>
     </message>
     <message>
-        <source>%1; %2 could not be made</source>
-        <translation>%1、%2 件は実施できず</translation>
-    </message>
-    <message>
         <source>Changes that may concern you · %1</source>
         <translation>影響しうる変更 · %1</translation>
     </message>
@@ -3714,6 +3698,22 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Check Now</source>
         <translation>今すぐチェック</translation>
+    </message>
+    <message>
+        <source>What a rollback needs stays on the hosts.</source>
+        <translation>ロールバックに必要なものはホストに残っています。</translation>
+    </message>
+    <message>
+        <source>Keep it for as long as you may want to go back.</source>
+        <translation>元に戻す可能性がある間は残しておいてください。</translation>
+    </message>
+    <message>
+        <source>Clean Up…</source>
+        <translation>クリーンアップ…</translation>
+    </message>
+    <message>
+        <source>Steps and checks</source>
+        <translation>手順とチェック</translation>
     </message>
 </context>
 <context>
@@ -3916,6 +3916,50 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>In the file, with a restart</source>
         <translation>ファイルで（再起動）</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>バックアップ</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>ダウンロード</translation>
+    </message>
+    <message>
+        <source>Take out</source>
+        <translation>切り離し</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>インストール</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>起動</translation>
+    </message>
+    <message>
+        <source>Put back</source>
+        <translation>再接続</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>様子見</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>確認</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>後片付け</translation>
+    </message>
+    <message>
+        <source>Ready, as far as it could be checked: %1</source>
+        <translation>確認できた範囲では準備完了: %1</translation>
     </message>
 </context>
 <context>
@@ -15738,10 +15782,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>設定を配置します。</translation>
     </message>
     <message>
-        <source>Search the running server&apos;s environment.</source>
-        <translation>稼働中のサーバーの環境変数を検索します。</translation>
-    </message>
-    <message>
         <source>Search the service&apos;s files.</source>
         <translation>サービスのファイルを検索します。</translation>
     </message>
@@ -17056,10 +17096,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The trial is not used: its backup has the schema {tried}, but this database has {own}. Try a new backup.</source>
         <translation>試行結果は使用しません。バックアップのスキーマは {tried} ですが、このデータベースは {own} です。新しいバックアップで試行してください。</translation>
-    </message>
-    <message>
-        <source>{problem} Fix this critical problem first, unless the upgrade is its cure.</source>
-        <translation>{problem} アップグレードで解決する場合を除き、先にこの重大な問題を解消してください。</translation>
     </message>
     <message>
         <source>The last upgrade to {to} was rolled back on {date}. {cause}</source>
@@ -19476,10 +19512,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>Rollcallは{host}でコマンドを実行できません: {why}</translation>
     </message>
     <message>
-        <source>sudo on {host} needs a password. Allow {login} to use it without one (NOPASSWD), or go step by step.</source>
-        <translation>{host}の sudo にはパスワードが必要です。{login}がパスワードなしで使えるようにする（NOPASSWD）か、1ステップずつ進めてください。</translation>
-    </message>
-    <message>
         <source>sudo does not work on {host}: {why}</source>
         <translation>{host}で sudo を使えません: {why}</translation>
     </message>
@@ -19490,10 +19522,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>On {host} (ssh {login}):</source>
         <translation>{host}で実行 (ssh {login}):</translation>
-    </message>
-    <message>
-        <source>The same commands as in step {number}.</source>
-        <translation>ステップ{number}と同じコマンドです。</translation>
     </message>
     <message>
         <source>On this computer:</source>
@@ -19526,10 +19554,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Rollcall asks again before this step</source>
         <translation>次のステップの前に改めて確認します</translation>
-    </message>
-    <message>
-        <source>Only on a hold: {step}</source>
-        <translation>保留になった場合のみ: {step}</translation>
     </message>
     <message>
         <source>There is still no answer from {nodes}.</source>
@@ -20574,10 +20598,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>{node}の Docker は rootless です。これらのステップは sudo を使うため、別のエンジンに接続してしまいます。</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password, so Rollcall cannot run these steps for you. Allow it (NOPASSWD), or follow them by hand.</source>
-        <translation>{node}の sudo にはパスワードが必要なため、Rollcall はこれらのステップを自動実行できません。パスワードなしの実行を許可する（NOPASSWD）か、手動で実施してください。</translation>
-    </message>
-    <message>
         <source>The backup does not name its version, so it is not known whether it fits this server.</source>
         <translation>バックアップにバージョンの記載がないため、このサーバーに適合するかは不明です。</translation>
     </message>
@@ -20926,22 +20946,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>{time}に中止: {why}</translation>
     </message>
     <message>
-        <source>Complete at {time}, with overridden conditions.</source>
-        <translation>{time}に完了しました。無視した条件があります。</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Some conditions could not be checked.</source>
-        <translation>{time}に完了しました。確認できなかった条件があります。</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. At least one comparison was inconclusive.</source>
-        <translation>{time}に完了しました。結論が出なかった比較があります。</translation>
-    </message>
-    <message>
-        <source>Complete at {time}. Every condition held.</source>
-        <translation>{time}に完了しました。すべての条件が成立しました。</translation>
-    </message>
-    <message>
         <source>How long each node was away</source>
         <translation>各ノードの切り離し時間</translation>
     </message>
@@ -21268,14 +21272,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>再び有効にするにはロールバックしてください。次の候補は {next} です。</translation>
     </message>
     <message>
-        <source>Rolled back at {time}, with overridden conditions.</source>
-        <translation>{time}にロールバックしました。無視した条件があります。</translation>
-    </message>
-    <message>
-        <source>Rolled back at {time}. Some conditions could not be checked.</source>
-        <translation>{time}にロールバックしました。確認できなかった条件があります。</translation>
-    </message>
-    <message>
         <source>Rolled back at {time}.</source>
         <translation>{time}にロールバックしました。</translation>
     </message>
@@ -21454,6 +21450,198 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Disabling it {time} ago did not release the goroutines.</source>
         <translation>{time}前に無効にしたときは、goroutine は解放されませんでした。</translation>
+    </message>
+    <message>
+        <source>These plugins run here, and may break: {value}.</source>
+        <translation>ここで動作中の次のプラグインが動かなくなる可能性があります: {value}。</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s notes warn of: {value}.</source>
+        <translation>ベンダーの注意事項の対象: {value}。</translation>
+    </message>
+    <message>
+        <source>{problem} Fix this critical problem first, unless this is its cure.</source>
+        <translation>{problem} この作業で解決する場合を除き、先にこの重大な問題を解消してください。</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
+        <translation>{node} の sudo にはパスワードが必要です。自動実行時に一度だけ尋ねます。</translation>
+    </message>
+    <message>
+        <source>Upgraded from {from} to {to}.</source>
+        <translation>{from} から {to} にアップグレードしました。</translation>
+    </message>
+    <message>
+        <source>Complete at {time}.</source>
+        <translation>{time}に完了しました。</translation>
+    </message>
+    <message>
+        <source>Some conditions were overridden.</source>
+        <translation>一部の条件はスキップされました。</translation>
+    </message>
+    <message>
+        <source>Some conditions could not be checked.</source>
+        <translation>一部の条件は確認できませんでした。</translation>
+    </message>
+    <message>
+        <source>At least one comparison was inconclusive.</source>
+        <translation>結論の出なかった比較があります。</translation>
+    </message>
+    <message>
+        <source>for the rollback</source>
+        <translation>ロールバックの所要時間</translation>
+    </message>
+    <message>
+        <source>from start to end</source>
+        <translation>開始から終了まで</translation>
+    </message>
+    <message>
+        <source>longest gap in service</source>
+        <translation>最長の中断時間</translation>
+    </message>
+    <message>
+        <source>No downtime</source>
+        <translation>ダウンタイムなし</translation>
+    </message>
+    <message>
+        <source>seen through the proxy</source>
+        <translation>プロキシ経由での観測</translation>
+    </message>
+    <message>
+        <source>{part} of {whole}</source>
+        <translation>{whole} 件中 {part} 件</translation>
+    </message>
+    <message>
+        <source>test requests failed</source>
+        <translation>失敗したテストリクエスト</translation>
+    </message>
+    <message>
+        <source>requests of users failed</source>
+        <translation>失敗したユーザーのリクエスト</translation>
+    </message>
+    <message>
+        <source>sudo on {host} needs a password for {login}.</source>
+        <translation>{host} の sudo には {login} のパスワードが必要です。</translation>
+    </message>
+    <message>
+        <source>sudo needs a password.</source>
+        <translation>sudo にはパスワードが必要です。</translation>
+    </message>
+    <message>
+        <source>{first}, then in turn {nodes}</source>
+        <translation>{first}、続いて順に{nodes}</translation>
+    </message>
+    <message>
+        <source>Only on a hold</source>
+        <translation>保留時のみ</translation>
+    </message>
+    <message>
+        <source>For {nodes}, with these values:</source>
+        <translation>{nodes}では次の値を使用:</translation>
+    </message>
+    <message>
+        <source>{version} is out.</source>
+        <translation>{version} が公開されています。</translation>
+    </message>
+    <message>
+        <source>Changes a node&apos;s line in the configuration of nginx.</source>
+        <translation>nginx の設定にあるノードの行を変更します。</translation>
+    </message>
+    <message>
+        <source>Changes the image&apos;s tag in the variables of Compose.</source>
+        <translation>Compose の変数にあるイメージのタグを変更します。</translation>
+    </message>
+    <message>
+        <source>Changes the level of the log in the configuration file.</source>
+        <translation>設定ファイルのログレベルを変更します。</translation>
+    </message>
+    <message>
+        <source>Changes the plugin&apos;s state in the configuration file.</source>
+        <translation>設定ファイルのプラグインの状態を変更します。</translation>
+    </message>
+    <message>
+        <source>Deletes all packages in the cache of apt.</source>
+        <translation>apt のキャッシュにあるすべてのパッケージを削除します。</translation>
+    </message>
+    <message>
+        <source>Deletes any copy of the database that an earlier attempt has left.</source>
+        <translation>以前の試行で残ったデータベースのコピーがあれば削除します。</translation>
+    </message>
+    <message>
+        <source>Deletes its own download.</source>
+        <translation>ダウンロードしたファイルを削除します。</translation>
+    </message>
+    <message>
+        <source>Deletes the chosen items for good.</source>
+        <translation>選択した項目を完全に削除します。</translation>
+    </message>
+    <message>
+        <source>Deletes the program on the new node. Its data stays.</source>
+        <translation>新しいノードのプログラムを削除します。データは残ります。</translation>
+    </message>
+    <message>
+        <source>Deletes the restored copy, which nobody has used.</source>
+        <translation>誰も使っていない復元済みのコピーを削除します。</translation>
+    </message>
+    <message>
+        <source>Deletes the service&apos;s unit on the new node.</source>
+        <translation>新しいノードのサービスのユニットを削除します。</translation>
+    </message>
+    <message>
+        <source>Goes back to the old database, and deletes the copy if it was never used.</source>
+        <translation>古いデータベースに戻し、コピーが未使用なら削除します。</translation>
+    </message>
+    <message>
+        <source>Replaces .env, and keeps the one that it replaces.</source>
+        <translation>.env を置き換え、元のファイルは残します。</translation>
+    </message>
+    <message>
+        <source>Replaces GitLab&apos;s package.</source>
+        <translation>GitLab のパッケージを置き換えます。</translation>
+    </message>
+    <message>
+        <source>Replaces Mattermost&apos;s package.</source>
+        <translation>Mattermost のパッケージを置き換えます。</translation>
+    </message>
+    <message>
+        <source>Replaces any program on the new node. Its data stays.</source>
+        <translation>新しいノードにプログラムがあれば置き換えます。データは残ります。</translation>
+    </message>
+    <message>
+        <source>Replaces the active configuration in the database. The old one stays.</source>
+        <translation>データベース内の有効な設定を置き換えます。古い設定は残ります。</translation>
+    </message>
+    <message>
+        <source>Replaces the configuration file. A copy of the old one stays.</source>
+        <translation>設定ファイルを置き換えます。古いファイルのコピーは残ります。</translation>
+    </message>
+    <message>
+        <source>Replaces the database with its copy from before the upgrade.</source>
+        <translation>データベースをアップグレード前のコピーに置き換えます。</translation>
+    </message>
+    <message>
+        <source>Replaces the database, and keeps what it replaces.</source>
+        <translation>データベースを置き換え、元のものは残します。</translation>
+    </message>
+    <message>
+        <source>Replaces the old primary&apos;s data, and keeps what it replaces.</source>
+        <translation>旧プライマリのデータを置き換え、元のデータは残します。</translation>
+    </message>
+    <message>
+        <source>Replaces the program with the old one.</source>
+        <translation>プログラムを古いものに置き換えます。</translation>
+    </message>
+    <message>
+        <source>Replaces the program, and keeps the old one.</source>
+        <translation>プログラムを置き換え、古いものは残します。</translation>
+    </message>
+    <message>
+        <source>Replaces the service&apos;s unit on the new node.</source>
+        <translation>新しいノードのサービスのユニットを置き換えます。</translation>
+    </message>
+    <message>
+        <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
+        <translation>アップロード、プラグイン、設定を置き換え、元のものは残します。</translation>
     </message>
 </context>
 <context>
@@ -24413,10 +24601,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>ロールバック…</translation>
     </message>
     <message>
-        <source>&amp;New Procedure</source>
-        <translation>新規手順(&amp;N)</translation>
-    </message>
-    <message>
         <source>That key came too soon and was ignored. Wait a moment, then press it again.</source>
         <translation>キー入力が早すぎたため無視しました。少し待ってからもう一度押してください。</translation>
     </message>
@@ -24479,6 +24663,30 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>To run the steps, Rollcall needs ssh logins. Add them in Setup.</source>
         <translation>ステップを実行するには ssh ログインが必要です。セットアップで追加してください。</translation>
+    </message>
+    <message>
+        <source>Copy Summary</source>
+        <translation>概要をコピー</translation>
+    </message>
+    <message>
+        <source>A few lines to paste into a chat</source>
+        <translation>チャットに貼り付けられる数行</translation>
+    </message>
+    <message>
+        <source>Copied the summary.</source>
+        <translation>概要をコピーしました。</translation>
+    </message>
+    <message>
+        <source>It Failed</source>
+        <translation>失敗した</translation>
+    </message>
+    <message>
+        <source>Pauses, and shows what has changed and the ways on</source>
+        <translation>一時停止し、変更済みの内容と今後の選択肢を表示します</translation>
+    </message>
+    <message>
+        <source>&amp;Done</source>
+        <translation>完了(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -24665,6 +24873,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Overdue</source>
         <translation>期限超過</translation>
+    </message>
+    <message>
+        <source>Security fixes</source>
+        <translation>セキュリティ修正</translation>
     </message>
 </context>
 <context>
@@ -26791,6 +27003,30 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>To the API of %1, with Rollcall&apos;s token</source>
         <translation>%1 の API へ（Rollcall のトークンを使用）</translation>
     </message>
+    <message>
+        <source>&amp;Run the Upgrade</source>
+        <translation>アップグレードを実行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Name a new folder for the scripts</source>
+        <translation>スクリプト用の新しいフォルダー名を指定</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>パスワード</translation>
+    </message>
+    <message>
+        <source>Rollcall keeps it in memory for this procedure, and stores it nowhere.</source>
+        <translation>この作業の間だけメモリに保持し、どこにも保存しません。</translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation>sudo のパスワード</translation>
+    </message>
+    <message>
+        <source>&amp;Go On</source>
+        <translation>続行(&amp;G)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27292,6 +27528,45 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Versions and support dates were updated.</source>
         <translation>バージョンとサポート期限を更新しました。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ReviewView</name>
+    <message>
+        <source>In short</source>
+        <translation>概要</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>詳細</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>戻る</translation>
+    </message>
+    <message>
+        <source>Export Scripts…</source>
+        <translation>スクリプトをエクスポート…</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>確認のため %1 と入力してください</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>手順</translation>
+    </message>
+    <message>
+        <source>About this run</source>
+        <translation>この自動実行について</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>はい</translation>
+    </message>
+    <message>
+        <source>How a run works</source>
+        <translation>自動実行のしくみ</translation>
     </message>
 </context>
 <context>

@@ -8,7 +8,6 @@
 #include "ui/theme/MonoFont.h"
 
 #include <QApplication>
-#include <QCheckBox>
 #include <QClipboard>
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -136,7 +135,9 @@ void DialogPrompts::askSaveFile(QWidget *parent, const QString &title, const QSt
     QFileDialog *dialog = makeFileDialog(parent, title, std::move(done));
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     const QString suffix = QFileInfo(proposed).suffix();
-    if (suffix.isEmpty() || suffix == QStringLiteral("json")) {
+    if (proposed.endsWith(u'/')) {
+        dialog->setNameFilters({DialogPrompts::tr("All files (*)")});
+    } else if (suffix.isEmpty() || suffix == QStringLiteral("json")) {
         dialog->setDefaultSuffix(QStringLiteral("json"));
     } else if (suffix == QStringLiteral("recording")) {
         dialog->setNameFilters({DialogPrompts::tr("Recordings (*.recording)"), DialogPrompts::tr("All files (*)")});
@@ -146,7 +147,7 @@ void DialogPrompts::askSaveFile(QWidget *parent, const QString &title, const QSt
             {DialogPrompts::tr("%1 files (*.%2)").arg(suffix.toUpper(), suffix), DialogPrompts::tr("All files (*)")});
         dialog->setDefaultSuffix(suffix);
     }
-    dialog->selectFile(proposed);
+    dialog->selectFile(proposed.endsWith(u'/') ? proposed.chopped(1) : proposed);
     dialog->open();
 }
 
@@ -166,20 +167,7 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
     }
     if (question.destroys)
         setButtonRole(accept, ButtonRole::Destructive);
-    const auto update = [dialog, accept, typed = question.typed] {
-        const auto *field = dialog->findChild<QLineEdit *>();
-        accept->setEnabled((!field || field->text() == typed) &&
-                           std::ranges::all_of(dialog->findChildren<QCheckBox *>(), &QCheckBox::isChecked));
-    };
-    for (const QString &text : question.ticks) {
-        auto *tick = new QCheckBox(DialogPrompts::tr("Yes"), dialog);
-        tick->setAccessibleDescription(text);
-        auto *line = new QHBoxLayout;
-        line->addWidget(plainLabel(text, dialog), 1);
-        line->addWidget(tick);
-        qobject_cast<QBoxLayout *>(dialog->layout())->addLayout(line);
-        QObject::connect(tick, &QCheckBox::toggled, accept, update);
-    }
+    accept->setEnabled(question.typed.isEmpty());
     if (!question.typed.isEmpty()) {
         auto *field = new QLineEdit(dialog);
         field->setAccessibleName(
@@ -189,9 +177,9 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
         dialog->layout()->addWidget(field);
         field->setFocus();
         accept->setDefault(true);
-        QObject::connect(field, &QLineEdit::textChanged, accept, update);
+        QObject::connect(field, &QLineEdit::textChanged, accept,
+                         [accept, typed = question.typed](const QString &text) { accept->setEnabled(text == typed); });
     }
-    update();
     dialog->layout()->addWidget(buttons);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
@@ -210,6 +198,7 @@ void DialogPrompts::askReason(QWidget *parent, const Confirmation &question, con
     field->setPlaceholderText(hint);
     field->setAccessibleName(hint);
     field->setMaxLength(1000);
+    field->setEchoMode(question.isSecret ? QLineEdit::Password : QLineEdit::Normal);
     dialog->layout()->addWidget(field);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     QPushButton *accept = buttons->addButton(question.confirm, QDialogButtonBox::AcceptRole);
@@ -226,8 +215,9 @@ void DialogPrompts::askReason(QWidget *parent, const Confirmation &question, con
     dialog->layout()->addWidget(buttons);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
-    QObject::connect(dialog, &QDialog::accepted, parent,
-                     [field, done = std::move(done)] { done(field->text().trimmed()); });
+    QObject::connect(dialog, &QDialog::accepted, parent, [field, isSecret = question.isSecret, done = std::move(done)] {
+        done(isSecret ? field->text() : field->text().trimmed());
+    });
     dialog->open();
     field->setFocus();
 }

@@ -39,12 +39,13 @@ public:
         QString help = {};
         /// Whether confirming deletes or discards something. Its button then has red text, and is no default.
         bool destroys = false;
-        /// Each has to be ticked to enable the button.
-        QStringList ticks = {};
+        /// Whether the reason is a password, which is neither shown nor trimmed.
+        bool isSecret = false;
     };
 
     virtual ~Prompts() = default;
     virtual void askOpenFile(QWidget *parent, const QString &title, std::function<void(const QString &)> done) = 0;
+    /// A `proposed` name that ends in a slash asks for the name of a new folder.
     virtual void askSaveFile(QWidget *parent, const QString &title, const QString &proposed,
                              std::function<void(const QString &)> done) = 0;
     virtual void confirm(QWidget *parent, const Confirmation &question, std::function<void()> done) = 0;

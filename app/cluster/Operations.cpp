@@ -30,8 +30,8 @@ std::vector<Operations::Line> operationLines(const QJsonValue &value)
         return {{u"node"_s, value.toString()}};
     std::vector<Operations::Line> lines;
     for (const QJsonValue line : value.toArray())
-        lines.push_back(
-            {line[u"on"].toString(), line[u"run"].toString(), line[u"expected"].toString(), line[u"text"].toString()});
+        lines.push_back({line[u"on"].toString(), line[u"run"].toString(), line[u"expected"].toString(),
+                         line[u"text"].toString(), line[u"script"].toString(), textsByKey(line[u"with"].toObject())});
     return lines;
 }
 
@@ -71,7 +71,7 @@ QString Operations::expanded(QString command) const
     for (auto it = reading.begin(); it != reading.end(); ++it)
         command.replace(Opening + it.key() + u'}', it.value());
     for (const auto &[operation, lines] : changing) {
-        if (lines.size() == 1)
+        if (lines.size() == 1 && lines.front().script.isEmpty())
             command.replace(Opening + operation + u'}', lines.front().run);
     }
     return command.contains(Opening) ? QString() : command;

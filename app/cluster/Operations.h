@@ -20,6 +20,8 @@ struct Operations
         QString run;
         QString expected = {}; ///< what it prints, if the procedure cannot know
         QString request = {};  ///< instead of a command: what to ask of whoever runs the proxy
+        QString script = {};   ///< instead of `run`, with values of its own, as in a procedure
+        QMap<QString, QString> given = {};
     };
     /// What a bundle or the audit reads of a service over ssh.
     struct Collected

@@ -19,24 +19,52 @@ static QString promptOf(const RunScope &scope, const QString &cluster)
         .arg(cluster);
 }
 
-bool askForGoAhead(const RunScope &scope, const QString &cluster, Output &output)
+bool askForGoAhead(const ProcedurePlan &plan, const RunScope &scope, const QString &cluster, Output &output)
 {
-    const RunListing listing = RunListing::of(scope, Wording().language());
+    const RunListing listing = RunListing::of(plan, scope, Wording().language());
     QString text;
-    // Whoever wrote the cluster file must not steer this terminal.
-    const auto add = [&text](const QString &line) { text += Wording::plain(line, 64'000) + u'\n'; };
-    const auto addSection = [&](const RunListing::Section &section) {
-        text += u'\n';
-        add(section.heading);
-        for (const QString &line : section.lines)
-            add((RunListing::isCommand(line) ? u"    "_s : u"  "_s) + line);
+    const auto add = [&text](int indent, const QStringList &lines) {
+        for (const QString &line : lines) // whoever wrote the cluster file must not steer this terminal
+            text += QString(indent, u' ') + Wording::plain(line, 64'000) + u'\n';
     };
-    std::ranges::for_each(listing.commands, addSection);
-    addSection({listing.lead, {}});
-    std::ranges::for_each(listing.remarks, addSection);
+    const auto addSection = [&](const QString &heading, const QStringList &lines = {}) {
+        add(0, {QString(), heading});
+        add(2, lines);
+    };
+    QHash<QString, QString> printedUnder;
+    const auto addScripts = [&](const RunListing::Step &step) {
+        if (!step.scripts.empty())
+            addSection(step.title);
+        for (const RunListing::Script &script : step.scripts) {
+            add(2, {script.where});
+            const QString earlier = printedUnder.value(script.run);
+            add(4, earlier.isEmpty() ? RunListing::linesOf(script.run)
+                                     : QStringList{u"The script of “%1”."_s.arg(earlier)});
+            if (earlier.isEmpty() && script.run.contains(u'\n'))
+                printedUnder.insert(script.run, step.title);
+            for (const RunListing::Variant &variant : script.variants) {
+                add(2, {variant.heading});
+                add(6, variant.values.join(u'\n').split(u'\n'));
+            }
+        }
+    };
+    addScripts(listing.logins);
+    for (const RunListing::Stage &stage : listing.stages)
+        std::ranges::for_each(stage.steps, addScripts);
+    addSection(u"Steps"_s);
+    for (const RunListing::Stage &stage : listing.stages) {
+        add(2, {stage.heading});
+        for (const RunListing::Step &step : stage.steps)
+            add(4, {step.title});
+    }
+    if (!listing.effects.isEmpty())
+        addSection(u"What the scripts replace or delete"_s, listing.effects);
+    addSection(listing.lead);
+    for (const RunListing::Remark &remark : listing.remarks)
+        addSection(remark.heading, remark.lines);
     if (!listing.questions.isEmpty())
-        addSection({u"Only you can answer this:"_s, listing.questions});
-    addSection({promptOf(scope, cluster), {}});
+        addSection(u"Only you can answer this:"_s, listing.questions);
+    addSection(promptOf(scope, cluster));
     return output.write(text);
 }
 
@@ -55,8 +83,10 @@ QJsonObject goAheadLine(const RunScope &scope, const QString &cluster, const QDa
         add(step.id, step.commands, true);
     QJsonObject line = followLine(utc, u"step"_s);
     line.insert(u"phase"_s, u"go-ahead"_s);
-    line.insert(u"question"_s,
-                (RunListing::of(scope, Wording().language()).questions << promptOf(scope, cluster)).join(u' '));
+    QStringList questions;
+    for (const Gate &gate : scope.questions)
+        questions << gate.question.english();
+    line.insert(u"question"_s, (questions << promptOf(scope, cluster)).join(u' '));
     line.insert(u"commands"_s, commands);
     return line;
 }

@@ -12,8 +12,10 @@
 #include "guide/rollout/PastProcedures.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "guide/rollout/Rollback.h"
+#include "guide/run/ScriptExport.h"
 #include "health/state/SiteShape.h"
 #include "host/SshAccess.h"
+#include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
 #include <QFileInfo>
@@ -70,6 +72,7 @@ OptionRows GuideCommand::options()
         {"host-output"_L1, "FILE"_L1,
          "plan with what the script of audit --host-script printed (repeatable; - is standard input)"_L1},
         {"details"_L1, {}, "add all commands, notes and sources to the plan; with --run, all output"_L1},
+        {"scripts"_L1, "DIR"_L1, "write the plan's scripts into this new folder, numbered, with a README"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
         {"run"_L1, {}, "show all commands, ask once for the cluster's name, then run them over ssh"_L1},
         {"confirm-manual"_L1, {}, "with --follow: answer yes wherever a person would have to confirm"_L1},
@@ -319,7 +322,7 @@ void GuideCommand::finish()
         request.value().unfinished = unfinishedRequests(*state->file);
     const auto other = OtherProcedure::find(*state->file, OngoingWork::usualFolder(), m_clock.utc());
     if (other && m_wish.follows) // says more than the checks that fail because of it
-        return refuse(other->explanation(clusterArgument(), Wording().language()));
+        return meet(*other, request.value().choices);
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
     if (prepared.cleanUp && prepared.decision != Plan::Decision::Refuse && !prepared.steps->ok())
         return printKept(prepared);
@@ -372,9 +375,30 @@ void GuideCommand::finish()
     }
     if (other && !m_invocation.isQuiet)
         complainInLines(m_terminal.errors, other->explanation(clusterArgument(), Wording().language()));
+    if (!m_wish.scripts.isEmpty() && steps) {
+        if (const Result<void> written = exportScripts(*steps, m_wish.scripts); !written)
+            return fail(written.error());
+        if (!m_invocation.isQuiet)
+            complain(m_terminal.errors, u"wrote the scripts; begin with %1/README"_s.arg(m_wish.scripts));
+    }
     if (!follows || !steps)
         return end(static_cast<int>(prepared.decision));
     if (const Result<void> begun = follow(std::move(steps), *prepared.file); !begun)
+        fail(begun.error());
+}
+
+/// Only the command that began a procedure offers to take it up again.
+void GuideCommand::meet(const OtherProcedure &other, const ProcedureRequest &wanted)
+{
+    const QString explanation = other.explanation(clusterArgument(), Wording().language());
+    const bool isSame = other.request.procedure == wanted.procedure && other.request.to == wanted.to &&
+                        other.request.node == wanted.node;
+    if (other.isRunning || !isSame || m_invocation.isJson || m_invocation.isQuiet)
+        return refuse(explanation);
+    complainInLines(m_terminal.errors, explanation);
+    m_wish.resume = other.journal;
+    const ClusterStatePtr state = m_watch->watch().state();
+    if (const Result<void> begun = follow({}, *state->file, other.position); !begun)
         fail(begun.error());
 }
 
@@ -428,7 +452,7 @@ void GuideCommand::print(const Preparation &prepared, const ProcedurePlan *steps
     }
 }
 
-Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const ClusterFile &file)
+Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const ClusterFile &file, const QString &leftAt)
 {
     GuideFollow::Options options;
     options.session.journal = m_wish.resume.isEmpty() ? m_wish.journal : m_wish.resume;
@@ -443,6 +467,8 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     options.session.workFolder = OngoingWork::usualFolder();
     options.session.isRehearsal = m_rehearsal != nullptr;
     options.session.clusterFile = clusterArgument();
+    options.session.asksForPassword = streams::isTerminal(streams::In) && !m_invocation.isJson && !m_invocation.isQuiet;
+    options.leftAt = leftAt;
     options.aborts = m_wish.procedure == "abort"_L1;
     options.confirmsManual = m_wish.confirmsManual;
     options.runs = m_wish.runs;

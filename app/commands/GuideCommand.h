@@ -12,6 +12,7 @@
 #include "commands/HostOutput.h"
 #include "commands/TrustQuestion.h"
 #include "guide/plan/Blockers.h"
+#include "guide/rollout/OtherProcedure.h"
 #include "guide/run/KeptFetch.h"
 #include "platform/SystemClock.h"
 #include "watch/RehearsalClient.h"
@@ -52,6 +53,7 @@ private:
     /// Ends the command.
     void printCandidates(const Preparation &prepared);
     void finish();
+    void meet(const OtherProcedure &other, const ProcedureRequest &wanted);
     void printRefusal(const QString &why);
     void refuse(const QString &why);
     /// What stands for the cluster in commands that are shown.
@@ -59,7 +61,7 @@ private:
     /// The same for a command that begins another procedure.
     QString clusterWords() const;
     void print(const Preparation &prepared, const ProcedurePlan *steps);
-    Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file);
+    Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file, const QString &leftAt = {});
     void perform(const ProcedurePlan &plan, const ProcedureStep &step, GoAhead::Done done);
     void fail(const Error &error);
     void endAfterAlerts(int status);

@@ -18,6 +18,8 @@ class QSocketNotifier;
 
 namespace rollcall {
 
+class HiddenTyping;
+
 /// `guide --follow`: goes through a plan in the terminal, by what a watch sees. Prints each step with its commands and
 /// each gate as it changes; takes answers from standard input. With `--json` prints the contract's lines instead.
 class GuideFollow final : public QObject
@@ -39,7 +41,8 @@ public:
         /// Does the person's part of a step, for the built-in cluster; empty: the person does.
         RolloutSession::Rehearse perform = {};
         const Agreements *agreements = nullptr; ///< null: no recorder is told
-        QStringList flags = {};                 ///< that a command which goes on needs too
+        QString leftAt = {};    ///< where the journal was interrupted, if the person has yet to choose a way on
+        QStringList flags = {}; ///< that a command which goes on needs too
     };
 
     /// The watch runs already or is started by the owner; both outlive this.
@@ -66,6 +69,7 @@ Q_SIGNALS:
 
 private:
     using Action = ProcedureAction::Kind;
+    static constexpr int StatusFailed = 2;
 
     void look();
     /// Whether the procedure is shown and goes on.
@@ -77,6 +81,10 @@ private:
     bool ask(Result<ProcedureAction> prepared);
     void askForStep();
     void rollBack();
+    void answerOffer(const QString &word);
+    /// Whether it is waiting for one. It asks once for each stop.
+    bool askForPassword();
+    void answerPassword(const QString &line);
     void answerName(const QString &text);
     void answerWord(const QString &word, const QString &rest);
     void answerRun(bool isAll);
@@ -112,6 +120,9 @@ private:
     std::optional<GuidePrinter> m_printer;
     std::optional<ProcedureAction> m_asked; ///< awaits the cluster's name
     QString m_askedFor;                     ///< the step that no go-ahead covered
+    bool m_awaitsChoice = false;            ///< between going on and rolling back
+    std::unique_ptr<HiddenTyping> m_hidden; ///< null unless a password is awaited
+    QDateTime m_passwordAskedFor;           ///< the beginning of that stop
     bool m_turnsAfterCommand = false;
     bool m_isDeserted = false;        ///< standard input has ended, or repeats one line
     std::optional<QString> m_flooded; ///< in the latter case, the last awaitedAnswer()

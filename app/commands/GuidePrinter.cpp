@@ -406,6 +406,8 @@ void GuidePrinter::showEnd(bool isLeftToUndo)
     static const QStringList LeftOut{u"absences"_s, u"confirmed"_s, u"due"_s}; // tasks are printed as in each step
     const ReportOutline outline =
         outlineOf(m_rollout->state(), {.utc = m_clock.utc(), .current = isLeftToUndo ? m_rollout : nullptr});
+    if (m_rollout->state().phase == RolloutPhase::Completed)
+        say(u"  "_s + outline.headline);
     for (const ReportOutline::Section &section : outline.sections) {
         if (LeftOut.contains(section.id))
             continue;
@@ -479,6 +481,24 @@ void GuidePrinter::setRunning(bool isRunning, bool showsOutput)
     m_stop.clear();
 }
 
+void GuidePrinter::showStanding()
+{
+    say(u"  What has changed so far:"_s);
+    for (const GuideText &change : changesSoFar(*m_rollout))
+        say(u"    "_s + change.english());
+    for (const QString &line : diffSoFar(*m_rollout))
+        say(u"    "_s + line);
+    if (const WayBackNow back = wayBackOf(*m_rollout); back.isPossible)
+        say(u"  Type rollback to go back. "_s + back.in(Wording().language()));
+}
+
+void GuidePrinter::showFailure()
+{
+    say(u"  "_s + usersNow(*m_rollout).english());
+    showStanding();
+    say(u"  Or fix the cause, type resume, and do the step again."_s);
+}
+
 void GuidePrinter::showStop(const RunStop &stop)
 {
     StepAdvice advice = stop.advice;
@@ -497,13 +517,7 @@ void GuidePrinter::showStop(const RunStop &stop)
         return say(u"  It goes on by itself if this ends well."_s);
     if (stop.kind == RunStop::Kind::Login)
         return say(u"  Type run to try again, step to go step by step, or abort."_s);
-    say(u"  What has changed so far:"_s);
-    for (const GuideText &change : changesSoFar(*m_rollout))
-        say(u"    "_s + change.english());
-    for (const QString &line : diffSoFar(*m_rollout))
-        say(u"    "_s + line);
-    if (const WayBackNow back = wayBackOf(*m_rollout); back.isPossible)
-        say(u"  Type rollback to go back. "_s + back.in(Wording().language()));
+    showStanding();
     if (stop.kind != RunStop::Kind::Held)
         say(stop.needsRetry() ? u"  Fix the cause and type run to try again, or type step to go on by hand."_s
                               : u"  Type run to go on."_s);

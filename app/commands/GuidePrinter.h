@@ -29,6 +29,8 @@ public:
     void setRunning(bool isRunning, bool showsOutput);
     /// In place of update(), for a run. `stop` is null while it goes on.
     void updateRun(const RunStop *stop, const StepOffer &offer, bool mayAsk);
+    /// After the person has said that the step failed.
+    void showFailure();
     /// What the commands of the last step that had any have printed.
     void sayOutput();
     /// Also makes the next update() repeat itself.
@@ -42,6 +44,7 @@ public:
 private:
     QString commandFor(const QString &word) const;
     void write(const QJsonObject &line);
+    void showStanding();
     void showStop(const RunStop &stop);
     void showTitle();
     void showStep(const StepOffer &offer);

@@ -86,6 +86,9 @@ Result<GuideWish> GuideWish::read(const CommandArguments &arguments, const QStri
         if (arguments.isSet(option) && !wish.follows)
             return usageError(u"--"_s + option + u" needs --follow"_s);
     }
+    wish.scripts = expandHome(arguments.value(u"scripts"_s));
+    if (arguments.isSet(u"scripts"_s) && (wish.scripts.isEmpty() || wish.follows))
+        return usageError(u"--scripts takes a new folder, and only applies to a plan that is not followed"_s);
     if (arguments.isSet(u"soak"_s)) {
         const Result<Milliseconds> soak = parseDuration(arguments.value(u"soak"_s));
         if (!soak.ok() || soak.value() < Milliseconds(0) || soak.value() > std::chrono::hours(24))

@@ -29,6 +29,7 @@ struct GuideWish
     QString journal;                       ///< where to write it; empty: the usual place
     QString resume;                        ///< the journal to go on with; empty: a new walk
     QString trial;                         ///< the file with its result; empty: none
+    QString scripts;                       ///< the folder to write them into; empty: none
     QStringList hostOutputs;
 
     const ProcedureKind &kind() const { return ProcedureKind::of(procedure); }

@@ -13,8 +13,6 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <ranges>
-#include <span>
 
 namespace rollcall {
 
@@ -92,29 +90,19 @@ QString stepText(const ProcedureStep &step, std::size_t number, bool isDetailed)
 
 QString stepsText(const ProcedurePlan &plan, bool isDetailed)
 {
-    const auto stepsOf = [&plan](const StepStage &stage) {
-        return std::span(plan.steps).subspan(stage.first, stage.end - stage.first);
-    };
-    const auto isRepeated = [&](const StepStage &one, const StepStage &next) {
-        return !isDetailed && !next.nodes.isEmpty() &&
-               std::ranges::equal(stepsOf(one), stepsOf(next), {}, &ProcedureStep::name, &ProcedureStep::name);
-    };
     QString text = u"\nSteps\n"_s;
-    const std::vector<StepStage> stages = stagesOf(plan);
-    for (const auto turns : stages | std::views::chunk_by(isRepeated)) {
+    for (const std::vector<StepStage> &turns : foldedStagesOf(plan)) {
         const StepStage &first = turns.front();
-        for (std::size_t index = first.first; index < first.end; ++index)
+        for (std::size_t index = first.first; index < (isDetailed ? turns.back() : first).end; ++index)
             text += stepText(plan.steps[index], index + 1, isDetailed);
-        QStringList others;
-        for (const StepStage &turn : turns | std::views::drop(1))
-            others += turn.nodes;
+        const QStringList others = isDetailed ? QStringList() : laterNodesOf(turns);
         if (!others.isEmpty())
             text += u"     Then steps %1 to %2 in turn for %3\n"_s.arg(first.first + 1)
                         .arg(first.end)
                         .arg(Wording::plain(others.join(u", "_s), 400));
     }
     const auto usesAws = [](const ProcedureStep &step) {
-        return std::ranges::any_of(step.commands, [](const auto &each) { return each.run.startsWith("aws "_L1); });
+        return std::ranges::any_of(step.commands, [](const auto &each) { return each.run.contains("aws elbv2 "_L1); });
     };
     if (std::ranges::any_of(plan.steps, usesAws))
         text += u"The aws commands are untried: they follow AWS's reference.\n"_s;

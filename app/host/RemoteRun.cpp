@@ -66,8 +66,9 @@ RemoteRun::RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *p
     connect(&m_ssh, &SshProcess::rested, this, [this] { m_ssh.start(); });
 }
 
-void RemoteRun::start(Milliseconds limit)
+void RemoteRun::start(Milliseconds limit, const QString &password)
 {
+    m_password = password;
     m_unsent = limit;
     m_ssh.start(true);
 }
@@ -130,6 +131,8 @@ void RemoteRun::attach()
 {
     for (const QString &id : std::exchange(m_left, {}))
         runWithTimeout([path = QString(leftRunsOf(m_command) + u'/' + id)] { QFile::remove(path); });
+    if (!m_password.isEmpty())
+        m_ssh.write(shellLine({u"use_password"_s, std::exchange(m_password, {})}).toUtf8() + '\n');
     QStringList words{u"attach"_s, m_id};
     if (const auto limit = std::exchange(m_unsent, std::nullopt))
         words << QString::number(*limit / 1s) << m_command.shell;

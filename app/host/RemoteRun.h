@@ -18,8 +18,9 @@ public:
     /// `id`: hexadecimal digits that identify this run on the host.
     RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *parent = nullptr);
 
-    /// The host enforces `limit`, with or without a connection. 0: there is none.
-    void start(Milliseconds limit);
+    /// The host enforces `limit`, with or without a connection. 0: there is none. `password` is for sudo; it is
+    /// never written to a file, or put on a command line.
+    void start(Milliseconds limit, const QString &password = {});
     /// Finds the output and result of an earlier start(), also by another process. Starts nothing.
     void follow();
     /// Asks the host to stop it, as soon as there is a connection.
@@ -54,6 +55,7 @@ private:
     QString m_id;
     RemoteCommand m_command;
     std::optional<Milliseconds> m_unsent; ///< the time limit, until the command has been sent
+    QString m_password;
     Phase m_phase = Phase::LoggingIn;
     SshProcess m_ssh;
     std::unique_ptr<Timer> m_timer; ///< for the next poll

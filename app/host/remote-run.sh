@@ -4,12 +4,32 @@
 # The host's side of RemoteRun. A run is a folder. Its supervisor holds `lock` and finally writes `status`, so a free
 # lock without a status means that it was killed or the host rebooted.
 
+# Makes sudo fail rather than wait. Its password, or an empty line, comes from standard input. It only ever passes
+# through pipes, and each sudo tries it once. The last "return" keeps the shell as the parent of both calls, which is how
+# sudo knows the second.
+# shellcheck disable=SC2016
+with_sudo='
+IFS= read -r rollcall_password
+exec </dev/null
+rollcall_sudo=$(command -v sudo || echo /usr/bin/sudo)
+sudo() { command sudo -n "$@"; }
+[ -z "$rollcall_password" ] || sudo() {
+  { set +x; printf "%s\n" "$rollcall_password"; } 2>/dev/null | "$rollcall_sudo" -S -p "" -v || return
+  "$rollcall_sudo" -n "$@"
+  return
+}
+'
+rollcall_password=
+# use_password PASSWORD: for the command that attach starts.
+use_password() { rollcall_password=$1; }
+
 # Arguments: time limit in seconds or 0, umask, shell, command.
 # shellcheck disable=SC2016
-supervisor='
+supervisor=$with_sudo'
 uptime() { cut -d. -f1 /proc/uptime; }
 end=$(($(uptime) + $1))
-(umask "$2" && cd && exec setsid sh -c "\"\$@\" 9>&-; exit" sh "$3" -c "$4") >output 2>&1 &
+printf "%s\n" "$rollcall_password" |
+  (umask "$2" && cd && exec setsid sh -c "\"\$@\" 9>&-; exit" sh "$3" -c "$4") >output 2>&1 &
 group=$!
 result=
 while [ -z "$result" ] && sleep 0.2 9>&- && kill -0 $group; do
@@ -20,8 +40,8 @@ tries=0
 while [ -n "$result" ] && grep -qsE "\) [^Z] [0-9]+ $group " /proc/[0-9]*/stat; do
   case $((tries += 1)) in
     1) kill -s TERM -- -$group ;;
-    6) sudo -n sh -c "kill -s TERM -- -$group" ;;
-    40) sudo -n sh -c "kill -s KILL -- -$group" || kill -s KILL -- -$group ;;
+    6) sudo sh -c "kill -s TERM -- -$group" ;;
+    40) sudo sh -c "kill -s KILL -- -$group" || kill -s KILL -- -$group ;;
   esac
   sleep 0.5 9>&-
 done
@@ -60,8 +80,8 @@ attach() {
         { rm -f boot; refuse "$why"; }
       sync boot . ..
       if [ $# -eq 3 ]; then
-        setsid sh -c "$supervisor" rollcall-run "$2" "$mask" "$(command -v bash || echo sh)" \
-          "sudo() { command sudo -n \"\$@\"; }; $3" </dev/null >/dev/null 2>&1 &
+        printf '%s\n' "$rollcall_password" | setsid sh -c "$supervisor" rollcall-run "$2" "$mask" "$(command -v bash || echo sh)" \
+          "$with_sudo$3" >/dev/null 2>&1 &
       else
         echo no-record >status # a start that is still on its way must not run any more
       fi

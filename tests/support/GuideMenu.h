@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/GuideSheet.h"
+#include "ui/guide/ReviewView.h"
 
+#include <QCheckBox>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 
@@ -18,6 +20,26 @@ inline QAction *guideEntry(const QWidget &window, GuideAction::What what, const 
             return each;
     }
     return nullptr;
+}
+
+/// Null: no go-ahead is being asked for.
+inline ReviewView *openReview(const QWidget &window)
+{
+    const QList<ReviewView *> all = window.findChildren<ReviewView *>();
+    return all.isEmpty() || all.last()->isHidden() ? nullptr : all.last();
+}
+
+/// Answers all that the review asks, and presses its button. False: there is none.
+inline bool approveReview(const QWidget &window)
+{
+    const ReviewView *view = openReview(window);
+    if (!view)
+        return false;
+    view->findChild<QLineEdit *>(QStringLiteral("reviewName"))->setText(view->review().question.typed);
+    for (QCheckBox *tick : view->findChildren<QCheckBox *>())
+        tick->setChecked(true);
+    view->findChild<QPushButton *>(QStringLiteral("reviewRun"))->click();
+    return true;
 }
 
 } // namespace rollcall::test

@@ -4,12 +4,14 @@
 
 #include "alerts/ClusterAlerts.h"
 #include "guide/plan/ConfigSource.h"
+#include "ui/charts/PeriodChart.h"
 #include "ui/guide/GuideActionButton.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/ReleasesButton.h"
 #include "ui/guide/RepeatGuard.h"
 #include "ui/guide/SheetColumn.h"
+#include "ui/guide/Stepper.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -24,7 +26,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QHBoxLayout>
-#include <QPointer>
 #include <QPushButton>
 
 namespace rollcall {
@@ -33,24 +34,27 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-GuideMark markOf(Plan::Decision decision)
+/// Of a plan that can be started.
+GuideMark markOf(const GuideDraft &draft)
 {
-    return decision == Plan::Decision::Go     ? GuideMark::Good
-           : decision == Plan::Decision::Warn ? GuideMark::Warning
-                                              : GuideMark::Bad;
+    return draft.decision() == Plan::Decision::Go ? GuideMark::Good
+           : guide_words::hasWarnings(draft)      ? GuideMark::Warning
+                                                  : GuideMark::Unknown;
 }
 
 } // namespace
 
 GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *parent)
     : Page(context, parent),
+      m_context(context),
       m_guide(guide),
       m_dialogs(context, guide, *this),
       m_planning(context, guide, m_draft, m_dialogs, *this),
+      m_body(makeBody()),
       m_guard(new RepeatGuard(m_clusters, this)),
       m_column(new SheetColumn(m_theme, this))
 {
-    makeBody()->addWidget(m_column);
+    m_body->addWidget(m_column);
     makeHeader();
     m_sheet = new GuideSheetView(m_theme, this);
     m_sheet->setAccessibleName(tr("Details"));
@@ -66,7 +70,16 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
     side->setSpacing(m_theme.gap());
     side->addWidget(m_conditions, 1);
     side->addWidget(m_question);
-    m_column->sheets()->addWidget(m_sheet, 16);
+    m_chartCard = new Card(m_theme, {}, this);
+    m_chart = new PeriodChart(context, u"guideChart"_s, m_chartCard);
+    m_chart->model().setOnlyChart(u"requests"_s);
+    m_chartCard->body()->addWidget(m_chart, 1);
+    connect(m_chart, &PeriodChart::wanted, this, &Page::wanted);
+    auto *main = new QVBoxLayout;
+    main->setSpacing(m_theme.gap());
+    main->addWidget(m_chartCard, 1);
+    main->addWidget(m_sheet, 1);
+    m_column->sheets()->addLayout(main, 16);
     m_column->sheets()->addWidget(m_side, 7);
     makeFooter();
 
@@ -82,10 +95,9 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
         if (m_cluster.isOpen() && !session())
             showPlan();
     });
-    connect(m_sheet, &GuideSheetView::copyWanted, this, [this](const QString &command) {
-        QApplication::clipboard()->setText(command);
-        Q_EMIT announced(tr("Copied the command."));
-    });
+    for (const GuideSheetView *sheet : {m_sheet, m_conditions})
+        connect(sheet, &GuideSheetView::copyWanted, this, &GuidePage::copyCommand);
+    connect(&m_dialogs, &ProcedureDialogs::reviewWanted, this, &GuidePage::showReview);
     connect(m_sheet, &GuideSheetView::actionWanted, this, &GuidePage::follow);
     connect(m_sheet, &GuideSheetView::ticked, this, [this](const QString &row, bool isTicked) {
         m_isListingKept ? m_draft.choose(row, isTicked) : m_draft.setDone(row, isTicked);
@@ -137,6 +149,8 @@ void GuidePage::makeHeader()
     card->addLayout(line);
     card->addWidget(m_form);
     card->addWidget(m_answers);
+    m_stepper = new Stepper(m_theme, this);
+    card->addWidget(m_stepper);
 }
 
 void GuidePage::makeFooter()
@@ -169,7 +183,13 @@ void GuidePage::makeFooter()
     m_start =
         add(tr("Step &by Step"), u"guideStart"_s, {}, [this] { m_dialogs.start(m_draft, m_form->soak(), false); });
     m_run = add({}, u"guideRun"_s, {}, [this] { m_dialogs.start(m_draft, m_form->soak(), true); });
-    m_close = add(tr("&New Procedure"), u"guideClose"_s, tr("Close this report. The journal is kept."),
+    m_copy = add(tr("Copy Summary"), u"guideCopy"_s, tr("A few lines to paste into a chat"), [this] {
+        QApplication::clipboard()->setText(guide_sections::report(session()->rollout(), m_guide.utc()).text);
+        Q_EMIT announced(tr("Copied the summary."));
+    });
+    m_failed = add(tr("It Failed"), u"guideFailed"_s, tr("Pauses, and shows what has changed and the ways on"),
+                   [this] { m_dialogs.act({ProcedureAction::Kind::Fail}); });
+    m_close = add(tr("&Done"), u"guideClose"_s, tr("Close this report. The journal is kept."),
                   [this] { m_guide.close(m_cluster); });
     for (QPushButton *button : {m_start, m_run, m_close})
         setButtonRole(button, ButtonRole::Primary)->installEventFilter(m_guard);
@@ -182,8 +202,54 @@ void GuidePage::makeFooter()
     });
 }
 
+void GuidePage::copyCommand(const QString &command)
+{
+    QApplication::clipboard()->setText(command);
+    Q_EMIT announced(tr("Copied the command."));
+}
+
+void GuidePage::showReview(const Review &review)
+{
+    closeReview();
+    m_review = new ReviewView(m_theme, review, this);
+    connect(m_review, &ReviewView::answered, this, &GuidePage::closeReview);
+    connect(m_review, &ReviewView::copyWanted, this, &GuidePage::copyCommand);
+    m_review->runButton()->installEventFilter(m_guard); // it takes the place of the button that led here
+    m_guard->restart();
+    m_body->addWidget(m_review);
+    m_review->show();
+    m_review->setFocus();
+    m_column->hide();
+    speech::say(*this, review.question.title);
+}
+
+void GuidePage::closeReview(std::optional<bool> isApproved)
+{
+    ReviewView *view = std::exchange(m_review, nullptr);
+    if (!view)
+        return;
+    m_column->show();
+    m_guard->restart();
+    if (view->isAncestorOf(window()->focusWidget()))
+        focusPrimary();
+    view->hide();
+    view->deleteLater();
+    const Review &review = view->review();
+    if (const auto &next = isApproved == true ? review.approved : review.question.refused; isApproved && next)
+        next();
+}
+
+bool GuidePage::takeEscape()
+{
+    const bool isReviewing = m_review != nullptr;
+    closeReview(false);
+    return isReviewing;
+}
+
 void GuidePage::focusPrimary()
 {
+    if (m_review)
+        return m_review->setFocus();
     for (QWidget *each : std::initializer_list<QWidget *>{m_primary, m_close, m_run, m_start, m_form, m_sheet}) {
         if (!each->isHidden() && each->isEnabled())
             return each->setFocus();
@@ -198,6 +264,8 @@ QString GuidePage::pasted(const QString &gate) const
 void GuidePage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster)) {
+        closeReview();
+        dropMap();
         m_announced.clear();
         m_isChoosing = false;
         m_sheet->toTop();
@@ -231,6 +299,8 @@ void GuidePage::reveal(const Link &link)
     if (!m_cluster.isOpen() || ProcedureKind::of(procedure).id.isEmpty())
         return;
     m_guide.close(m_cluster); // only one that is over
+    if (!session())
+        closeReview();
     if (session()) {
         Q_EMIT announced(tr("Another procedure is under way. Finish or abort it first."));
         return;
@@ -300,20 +370,30 @@ void GuidePage::showControls()
         each->setVisible(isUnderWay);
     if (running || !isOpen) {
         m_releases->setProduct({});
-        for (QWidget *each : std::initializer_list<QWidget *>{m_form, m_change, m_answers, m_try})
+        for (QWidget *each : std::initializer_list<QWidget *>{m_form, m_change, m_try})
             each->hide();
+        m_answers->setVisible(isOver);
     }
     m_start->setVisible(isOpen && !running);
     m_run->setVisible(isOpen && !running);
     m_close->setVisible(isOver);
+    m_copy->setVisible(isOver);
     const bool canGoBack = running && running->canRollBack();
     m_rollBack->setVisible(isUnderWay || canGoBack);
     m_rollBack->setEnabled(canGoBack);
     const bool leadsBack = (isUnderWay || canGoBack) && guide_sections::leadsBack(*running);
     setButtonRole(m_rollBack, leadsBack ? ButtonRole::Primary : ButtonRole::Plain);
     setButtonRole(m_close, leadsBack ? ButtonRole::Plain : ButtonRole::Primary);
-    if (!isUnderWay)
-        m_side->hide();
+    if (!isUnderWay) {
+        dropMap();
+        m_sheet->show();
+        for (QWidget *each : std::initializer_list<QWidget *>{m_side, m_stepper, m_failed})
+            each->hide();
+    }
+    if (!running) {
+        m_chart->rest();
+        m_chartCard->hide();
+    }
     m_export->setVisible(isOpen && !isUnderWay);
     if (running)
         m_export->setText(tr("&Export…"));
@@ -387,13 +467,18 @@ void GuidePage::showPlan()
     m_form->setRehearsal(m_guide.isRehearsal(m_cluster));
     m_releases->setProduct(m_draft.isUpgrade() ? state.file->product : QString());
     const QString objection = m_draft.objection();
+    if (!objection.isEmpty() && m_draft.prepared() && m_draft.decision() == Plan::Decision::Refuse)
+        closeReview(); // the plan that it shows no longer holds
     const bool isBadTime = m_draft.reason(PlanReason::Kind::NotNow) != nullptr;
+    const bool mayRun = m_guide.mayRun(m_cluster, m_draft.steps());
+    const QString noLogins = tr("To run the steps, Rollcall needs ssh logins. Add them in Setup.");
     if (m_draft.reason(PlanReason::Kind::NothingToDo))
         setSummary({GuideMark::Good, objection});
     else if (!objection.isEmpty())
         setSummary({m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection});
     else
-        setSummary({isBadTime ? GuideMark::Bad : markOf(m_draft.decision()), guide_words::verdict(m_draft)});
+        setSummary({isBadTime ? GuideMark::Bad : markOf(m_draft), guide_words::verdict(m_draft),
+                    mayRun ? QString() : noLogins});
     // Only an upgrade that is ready needs no choice.
     m_isChoosing |= !state.isFirstSweep && !m_draft.isChecking() &&
                     (!m_draft.isUpgrade() || (!objection.isEmpty() && m_draft.decision() == Plan::Decision::Refuse) ||
@@ -405,7 +490,6 @@ void GuidePage::showPlan()
     m_answers->setSections({answers}, GuideSheetView::Look::Bare);
     m_answers->fitHeight(height() / 3);
 
-    const bool mayRun = m_guide.mayRun(m_cluster, m_draft.steps());
     m_run->setText(isBadTime && objection.isEmpty() ? tr("R&un Anyway…")
                    : m_draft.isFinishing()          ? m_draft.offerToFinish()
                    : m_draft.isUpgrade()            ? tr("R&un the Upgrade…")
@@ -415,12 +499,12 @@ void GuidePage::showPlan()
         m_sheet->setFocus();
     m_start->setEnabled(objection.isEmpty());
     m_run->setEnabled(objection.isEmpty() && mayRun);
-    setButtonRole(m_start, mayRun ? ButtonRole::Plain : ButtonRole::Primary);
-    setButtonRole(m_run, mayRun ? ButtonRole::Primary : ButtonRole::Plain);
+    setButtonRole(m_start, mayRun || isBadTime ? ButtonRole::Plain : ButtonRole::Primary);
+    setButtonRole(m_run, mayRun && !isBadTime ? ButtonRole::Primary : ButtonRole::Plain);
     m_start->setToolTip(objection.isEmpty() ? tr("Begin with the first step; nothing is changed by this") : objection);
     m_run->setToolTip(!objection.isEmpty() ? objection
                       : mayRun             ? tr("Shows all commands, asks once, and then runs them")
-                                           : tr("To run the steps, Rollcall needs ssh logins. Add them in Setup."));
+                                           : noLogins);
     m_try->setVisible(m_draft.prepared() && m_draft.prepared()->canBeTried &&
                       !m_draft.reason(PlanReason::Kind::NothingToDo));
     m_export->setToolTip(tr("Plan, checks and steps as Markdown, for the change ticket"));
@@ -433,76 +517,6 @@ void GuidePage::showPlan()
     m_sheet->setSections(std::move(sections));
 }
 
-void GuidePage::showProgress(GuideController &session)
-{
-    const RolloutState &state = session.state();
-    m_pause->setText(state.isPaused ? tr("&Resume") : tr("&Pause"));
-    const QString position = guide_words::position(state.step, state.plan->steps.size());
-    m_position->setText(position);
-    setSummary(guide_sections::summary(session, *m_clusters.state(m_cluster)));
-    const QString announcement =
-        state.current() ? tr("%1: %2").arg(position, guide_words::text(state.current()->title)) : m_announced;
-    const bool hasMoved = std::exchange(m_announced, announcement) != announcement;
-    if (hasMoved) {
-        m_guard->restart();
-        m_speaker.forget();
-        speech::say(*this, announcement);
-        m_sheet->toTop();
-    }
-    showStep();
-    // A sheet gets the focus when the line that had it is gone.
-    if (hasMoved && (m_sheet->hasFocus() || m_conditions->hasFocus() || m_question->hasFocus()))
-        focusPrimary();
-}
-
-void GuidePage::showStep()
-{
-    const GuideController *running = session();
-    if (!running || running->state().isOver() || m_primary->isHidden())
-        return;
-    const RolloutState &state = running->state();
-    std::vector<GuideSection> sections = guide_sections::progress(*running, m_clusters.now(), m_guide.utc());
-    m_speaker.say(*this, running->state(), sections);
-    const auto take = [&sections](auto &&isMeant) {
-        std::vector<GuideSection> taken;
-        std::ranges::copy_if(sections, std::back_inserter(taken), isMeant);
-        std::erase_if(sections, isMeant);
-        return taken;
-    };
-    const auto isQuestion = [](const GuideSection &each) { return each.id == "question"_L1; };
-    const bool isWide = width() >= std::max(m_theme.unit(100), 44 * fontMetrics().height());
-    m_side->setVisible(isWide);
-    m_conditions->setSections(isWide ? take(std::mem_fn(&GuideSection::isCondition)) : std::vector<GuideSection>(),
-                              GuideSheetView::Look::OneCard);
-    m_question->setSections(isWide ? take(isQuestion) : std::vector<GuideSection>(), GuideSheetView::Look::OneCard);
-    m_question->setVisible(!m_question->sections().empty());
-    m_question->fitHeight(height() / 2);
-    if (!isWide) { // the question must be in sight of its button
-        std::stable_partition(sections.begin(), sections.end(),
-                              [](const GuideSection &each) { return each.id != "stages"_L1; });
-        std::stable_partition(sections.begin(), sections.end(),
-                              [&](const GuideSection &each) { return each.id == "why"_L1 || isQuestion(each); });
-    }
-    m_sheet->setSections(std::move(sections), GuideSheetView::Look::OneCard);
-
-    std::vector<GuideAction> choices =
-        guide_sections::actions(*running, !m_guide.rehearsal(m_cluster).isEmpty() && m_rehearsed != state.current()->id,
-                                m_guide.mayRun(m_cluster, state.plan.get()));
-    if (const GateStatus *question = running->rollout().question(); question && !pasted(question->gate.id).isEmpty())
-        std::stable_partition(choices.begin(), choices.end(),
-                              [](const GuideAction &each) { return each.is(ProcedureAction::Kind::Prove); });
-    m_primary->setChoices(std::move(choices));
-}
-
-void GuidePage::showReport(const GuideController &session)
-{
-    m_export->setToolTip(tr("The report as HTML, or as JSON if the file's name ends in .json"));
-    guide_sections::GuideReport report =
-        guide_sections::report(session.rollout(), m_guide.utc(), m_guide.isRehearsal(m_cluster));
-    setSummary(report.summary);
-    m_sheet->setSections(std::move(report.sections));
-}
-
 void GuidePage::follow(const QString &link, const QString &row)
 {
     if (link == "open"_L1)
@@ -512,59 +526,11 @@ void GuidePage::follow(const QString &link, const QString &row)
     else if (link == "disable-plugin"_L1 && !session())
         m_draft.setPlugin(row);
     else if (!ProcedureKind::of(link).id.isEmpty())
-        reveal({.search = link == "backup"_L1 ? link : QString(link + u' ' + row)});
+        reveal({.search = link == "backup"_L1 || row.isEmpty() ? link : QString(link + u' ' + row)});
     else if (link == "output"_L1)
         Q_EMIT announced(m_draft.addOutput(row, m_sheet->fieldText(row)));
     else
         m_planning.follow(link, row);
-}
-
-void GuidePage::act(const GuideAction &action)
-{
-    if (!session())
-        return;
-    if (action.is(ProcedureAction::Kind::Prove))
-        prove(action.subject);
-    else if (const auto *kind = std::get_if<ProcedureAction::Kind>(&action.what))
-        m_dialogs.act({*kind, action.subject});
-    else if (action.is(GuideAction::Other::Rehearse))
-        rehearse(action.subject);
-    else if (action.is(GuideAction::Other::Export))
-        m_dialogs.exportReport();
-    else
-        Q_EMIT probeWanted();
-}
-
-void GuidePage::rehearse(const QString &step)
-{
-    m_rehearsed = step;
-    m_guide.rehearse(m_cluster, [page = QPointer<GuidePage>(this), cluster = m_cluster](const Result<void> &done) {
-        if (!page)
-            return;
-        page->m_dialogs.report(done);
-        if (!done)
-            page->m_rehearsed.clear();
-        page->showStep();
-        if (done && cluster.isOpen()) {
-            speech::say(*page, tr("Done on the built-in cluster."));
-            page->m_clusters.probeNow(cluster, {});
-        }
-    });
-}
-
-void GuidePage::prove(const QString &gate)
-{
-    const QString output = pasted(gate);
-    if (output.trimmed().isEmpty()) {
-        Q_EMIT announced(tr("Paste the output of the command first."));
-        return;
-    }
-    const Result<ProofResult> proof = session()->perform({ProcedureAction::Kind::Prove, gate, output});
-    if (!proof)
-        return m_dialogs.report(proof.error());
-    m_sheet->clearField(gate);
-    m_question->clearField(gate);
-    Q_EMIT announced(guide_words::text(proof.value().evidence));
 }
 
 } // namespace rollcall

@@ -10,14 +10,18 @@
 
 namespace rollcall {
 
+class Card;
 class GuideActionButton;
 class GuideForm;
 class GuideMarkView;
 class GuideSheetView;
 class Label;
+class PeriodChart;
 class ReleasesButton;
 class RepeatGuard;
+class RunMap;
 class SheetColumn;
+class Stepper;
 
 /// Guides through a procedure on one cluster: first the choices and the plan, then step by step, and finally the
 /// report.
@@ -39,6 +43,7 @@ public:
     /// is started.
     void reveal(const Link &link) override;
     void tick() override;
+    bool takeEscape() override;
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -47,10 +52,18 @@ private:
     void makeHeader();
     void makeFooter();
     void showControls();
+    void copyCommand(const QString &command);
     void focusPrimary();
     QString pasted(const QString &gate) const;
     void refresh();
     void showPlan();
+    void showReview(const Review &review);
+    /// Without an answer, a run that was halted for it stays halted.
+    void closeReview(std::optional<bool> isApproved = {});
+    void showOverview(const GuideController &session);
+    void dropMap();
+    /// Whether it has data.
+    bool showChart(const RolloutState &state);
     void showProgress(GuideController &session);
     void showStep();
     void showReport(const GuideController &session);
@@ -64,6 +77,7 @@ private:
     /// Null: no procedure.
     GuideController *session() const { return m_guide.of(m_cluster); }
 
+    PageContext m_context;
     GuideSessions &m_guide;
     GuideDraft m_draft{this};
     ProcedureDialogs m_dialogs;
@@ -71,8 +85,17 @@ private:
     QString m_announced; ///< the step announced last
     ConditionSpeaker m_speaker;
 
+    QVBoxLayout *m_body;
     RepeatGuard *m_guard;
     SheetColumn *m_column;
+    ReviewView *m_review = nullptr; ///< in place of the column; null: no go-ahead is being asked for
+    Stepper *m_stepper = nullptr;
+    RunMap *m_map = nullptr; ///< in place of the stepper, while a run goes on by itself
+    Card *m_chartCard = nullptr;
+    PeriodChart *m_chart = nullptr;
+    QPushButton *m_failed = nullptr;
+    QPushButton *m_copy = nullptr;
+    QDateTime m_passwordAskedFor; ///< the beginning of that stop
     QPushButton *m_start = nullptr;
     QPushButton *m_pause = nullptr;
     QPushButton *m_run = nullptr;

@@ -81,7 +81,7 @@ QString GuideRowView::fieldName(const QString &row)
 void GuideRowView::setRow(const GuideRow &row)
 {
     if (m_mark)
-        m_mark->setMark(row.mark, m_isCondition || (m_aside && !row.isCurrent));
+        m_mark->setMark(row.mark, (m_isCondition || m_aside) && !row.isCurrent);
     if (m_tick) {
         const QSignalBlocker quiet(m_tick);
         m_tick->setChecked(row.tick.value_or(false));

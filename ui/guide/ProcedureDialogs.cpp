@@ -9,15 +9,16 @@
 #include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
-#include "guide/run/RunListing.h"
+#include "guide/run/ScriptExport.h"
 #include "platform/SavedFile.h"
-#include "ui/guide/GoAheadDialog.h"
+#include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
 
 #include <QJsonDocument>
 #include <QPointer>
 #include <QTimer>
+#include <ranges>
 
 namespace rollcall {
 
@@ -90,9 +91,11 @@ void ProcedureDialogs::start(const GuideDraft &draft, Milliseconds soak, bool ru
     const ProcedurePlan plan = *draft.steps();
     Prompts::Confirmation question{.title = guide_words::text(plan.title),
                                    .text = runs || nameToType().isEmpty() ? QString() : tr("This is production."),
-                                   .confirm = runs ? tr("&Run") : tr("&Start"),
+                                   .confirm = !runs               ? tr("&Start")
+                                              : draft.isUpgrade() ? tr("&Run the Upgrade")
+                                                                  : tr("&Run"),
                                    .typed = nameToType()};
-    if (plan.hasDowntime() && !draft.outline().answers.empty())
+    if (!runs && plan.hasDowntime() && !draft.outline().answers.empty())
         question.text = QString(draft.outline().answers.at(0).text + u' ' + question.text).trimmed();
     const QStringList others =
         cluster.alerts() ? cluster.alerts()->plans().warnings(words::wording().language()) : QStringList();
@@ -104,11 +107,19 @@ void ProcedureDialogs::start(const GuideDraft &draft, Milliseconds soak, bool ru
             warnings << check.message;
     }
     const bool hasFailedChecks = !warnings.isEmpty();
-    if (!plan.hasDowntime() && !outline.answers.empty() && outline.answers.at(0).tone == PlanOutline::Tone::Warning)
+    if (!runs && !plan.hasDowntime() && !outline.answers.empty() &&
+        outline.answers.at(0).tone == PlanOutline::Tone::Warning)
         warnings << outline.answers.at(0).text;
+    std::ranges::transform(outline.circumstances, std::back_inserter(warnings), &PlanOutline::Line::text);
     std::ranges::transform(outline.warnings, std::back_inserter(warnings), &PlanOutline::Line::text);
     if (!warnings.isEmpty())
         question.sections.push_back({tr("Warnings"), warnings});
+    QStringList tasks;
+    std::ranges::transform(outline.first.lines, std::back_inserter(tasks), &PlanOutline::Line::text);
+    if (runs && !tasks.isEmpty()) // the review asks whether they are done
+        question.sections.push_back({outline.first.heading, tasks});
+    for (const PlanOutline::Line &line : runs ? outline.purpose : std::vector<PlanOutline::Line>())
+        question.text += u' ' + line.text;
     std::optional<RunScope> scope;
     if (runs) {
         const Result<void> possible = m_guide.isRehearsal(cluster) ? checkRehearsal(plan) : Result<void>();
@@ -117,7 +128,7 @@ void ProcedureDialogs::start(const GuideDraft &draft, Milliseconds soak, bool ru
                      : possible.error();
         if (!all)
             return report(all.error());
-        addGoAhead(question, scope.emplace(all.value()));
+        scope = all.value();
     }
     const auto begin = [this, cluster, plan, soak, scope] {
         const Result<void> started = cluster.isOpen() ? m_guide.start(cluster, plan, soak) : Result<void>();
@@ -128,10 +139,33 @@ void ProcedureDialogs::start(const GuideDraft &draft, Milliseconds soak, bool ru
         if (scope)
             std::ignore = m_guide.of(cluster)->perform({.kind = ProcedureAction::Kind::RunRest, .scope = scope});
     };
-    if (runs || hasFailedChecks || !others.isEmpty() || !question.typed.isEmpty())
+    GuideSection answers = guide_sections::answers(draft);
+    for (GuideRow &row : answers.rows | std::views::drop(1)) // the plan has just given their reasons
+        row.details.clear();
+    if (scope)
+        askForGoAhead({question, {}, answers, begin}, plan, *scope);
+    else if (hasFailedChecks || !others.isEmpty() || !question.typed.isEmpty())
         m_prompts.confirm(&m_page, question, begin);
     else
         begin();
+}
+
+void ProcedureDialogs::askForGoAhead(Review review, const ProcedurePlan &plan, const RunScope &scope)
+{
+    review.listing = RunListing::of(plan, scope, words::wording().language());
+    review.exported = [this, plan] { exportScripts(plan); };
+    Q_EMIT reviewWanted(review);
+}
+
+void ProcedureDialogs::exportScripts(const ProcedurePlan &plan)
+{
+    const QString name = plan.procedure + u'-' + guide_words::inFileName(plan.cluster) + u"-scripts/"_s;
+    m_prompts.askSaveFile(&m_page, tr("Name a new folder for the scripts"), name, [this, plan](const QString &folder) {
+        const Result<void> written = rollcall::exportScripts(plan, folder);
+        report(written);
+        if (written)
+            Q_EMIT m_page.announced(tr("Wrote %1").arg(folder));
+    });
 }
 
 void ProcedureDialogs::act(const ProcedureAction &wanted)
@@ -164,7 +198,12 @@ void ProcedureDialogs::act(const ProcedureAction &wanted)
     if (!question)
         return perform();
     question->refused = [guide, shown] { guide ? guide->decline(shown) : void(); };
-    if (shown.kind == Override)
+    if (shown.scope)
+        askForGoAhead({*question, {}, {}, perform}, shown.wayBack ? *shown.wayBack : *guide->state().plan,
+                      *shown.scope);
+    else if (shown.kind == Password)
+        m_prompts.askReason(&m_page, *question, tr("Password"), 1, perform);
+    else if (shown.kind == Override)
         m_prompts.askReason(&m_page, *question, tr("Reason"), ShortestReason, perform);
     else if (shown.kind == Abort)
         m_prompts.askReason(&m_page, *question, tr("Reason (optional)"), 0, perform);
@@ -179,14 +218,21 @@ std::optional<ProcedureDialogs::Question> ProcedureDialogs::questionFor(const Gu
     const RolloutState &state = guide.state();
     if (action.wayBack)
         return beforeRollback(guide, action);
-    if (action.scope) {
-        Question question{.title = guide_words::text(state.plan->title),
-                          .text = {},
-                          .confirm = tr("&Run"),
-                          .typed = nameToType(),
-                          .destroys = state.current() && state.current()->traits.has(PlanTrait::AsksAgain)};
-        addGoAhead(question, *action.scope);
-        return question;
+    if (action.scope)
+        return Question{.title = guide_words::text(state.plan->title),
+                        .text = {},
+                        .confirm = tr("&Run"),
+                        .typed = nameToType(),
+                        .destroys = state.current() && state.current()->traits.has(PlanTrait::AsksAgain)};
+    if (action.kind == Password && guide.stop()) {
+        QStringList lines;
+        std::ranges::transform(guide.stop()->advice.details, std::back_inserter(lines), guide_words::text);
+        lines << tr("Rollcall keeps it in memory for this procedure, and stores it nowhere.");
+        return Question{.title = tr("Password for sudo"),
+                        .text = lines.join(u'\n'),
+                        .confirm = tr("&Go On"),
+                        .typed = {},
+                        .isSecret = true};
     }
     if (!action.offer.commands.empty())
         return beforeStep(guide, action);
@@ -271,8 +317,8 @@ ProcedureDialogs::Question ProcedureDialogs::beforeRollback(const GuideControlle
                       .typed = {},
                       .sections = sections,
                       .destroys = true};
-    if (action.scope)
-        addGoAhead(question, *action.scope);
+    if (action.scope) // the review lists the steps
+        question.sections.pop_back();
     return question;
 }
 

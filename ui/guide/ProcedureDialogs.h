@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/Prompts.h"
+#include "ui/guide/ReviewView.h"
 #include "ui/models/GuideDraft.h"
 #include "ui/models/GuideSessions.h"
 
@@ -24,6 +24,7 @@ public:
     void start(const GuideDraft &draft, Milliseconds soak, bool runs);
     void act(const ProcedureAction &wanted);
     void exportReport();
+    void exportScripts(const ProcedurePlan &plan);
 
     /// A production cluster's name, unless it was typed for this procedure; else empty.
     QString nameToType() const;
@@ -33,9 +34,13 @@ public:
     /// Shows an error, if it is one.
     void report(const Result<void> &result);
 
+Q_SIGNALS:
+    void reviewWanted(const rollcall::Review &review);
+
 private:
     using Question = Prompts::Confirmation;
 
+    void askForGoAhead(Review review, const ProcedurePlan &plan, const RunScope &scope);
     /// Nothing if the action needs none.
     std::optional<Question> questionFor(const GuideController &guide, const ProcedureAction &action) const;
     Question beforeStep(const GuideController &guide, const ProcedureAction &action) const;

@@ -139,14 +139,8 @@ GuideSection found(const GuideDraft &draft)
 GuideSection outlook(const ProcedurePlan &plan, const ClusterState &cluster, bool isUnnoticed)
 {
     GuideSection section{.id = u"stages"_s, .heading = GuideOutlook::tr("What will happen")};
-    const std::vector<StepStage> stages = stagesOf(plan);
-    const auto namesOf = [&plan](const StepStage &stage) {
-        QStringList names;
-        for (std::size_t i = stage.first; i < stage.end; ++i)
-            names << plan.steps[i].name();
-        return names;
-    };
-    for (auto stage = stages.begin(); stage != stages.end();) {
+    for (const std::vector<StepStage> &turns : foldedStagesOf(plan)) {
+        const StepStage *stage = turns.data();
         const bool mayDisturb =
             !isUnnoticed &&
             std::ranges::any_of(std::span(plan.steps).subspan(stage->first, stage->end - stage->first),
@@ -165,13 +159,7 @@ GuideSection outlook(const ProcedurePlan &plan, const ClusterState &cluster, boo
                                                                        : GuideOutlook::tr("users keep working")});
         for (std::size_t i = stage->first; i < stage->end && row.code.isEmpty(); ++i)
             row.code = diffOf(plan.steps[i], plan, cluster).join(u'\n');
-        QStringList others;
-        const auto first = stage++;
-        for (; stage != stages.end() && !stage->nodes.isEmpty() && stage->cutsOff == first->cutsOff &&
-               namesOf(*stage) == namesOf(*first);
-             ++stage)
-            others += stage->nodes;
-        if (!others.isEmpty())
+        if (const QStringList others = laterNodesOf(turns); !others.isEmpty())
             row.details << guide_words::text(
                 {.text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Then the same for {nodes}.")),
                  .values = {{u"nodes"_s, namesValue(others)}}});

@@ -179,10 +179,8 @@ private:
     QString checkCounts() const
     {
         const std::vector<Check> &all = m_draft.checks();
-        const QString passed = GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(all.size()))
-                                   .arg(std::ranges::count(all, Check::Result::Pass, &Check::result));
-        const auto unknown = std::ranges::count(all, Check::Result::Unknown, &Check::result);
-        return unknown == 0 ? passed : GuideSections::tr("%1; %2 could not be made").arg(passed).arg(unknown);
+        return GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(all.size()))
+            .arg(std::ranges::count(all, Check::Result::Pass, &Check::result));
     }
 
     /// For an upgrade, this is the last line in sight.

@@ -3,7 +3,6 @@
 // The guide page as a whole while a procedure is under way: its stages, what a run does, and the way back.
 #include "guide/plan/Stages.h"
 #include "guide/rollout/Standing.h"
-#include "guide/soak/Hold.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -21,66 +20,33 @@ struct GuideProgress
     Q_DECLARE_TR_FUNCTIONS(GuideProgress)
 };
 
-/// Joins the turns of nodes that are all done or all to come, so that fifty nodes take no more rows than four.
-std::vector<StepStage> shownStages(const RolloutState &state)
+/// Whether the run has stopped for a fault, or the person has said that the step failed.
+bool hasGoneWrong(const GuideController &session)
 {
-    const std::vector<StepStage> all = stagesOf(*state.plan);
-    std::vector<StepStage> shown;
-    for (const StepStage &stage : all) {
-        const bool isLikeLast = all.size() > 6 && !shown.empty() && !stage.nodes.isEmpty() &&
-                                !shown.back().nodes.isEmpty() &&
-                                (stage.end <= state.step || shown.back().first > state.step);
-        if (!isLikeLast) {
-            shown.push_back(stage);
-            continue;
-        }
-        shown.back().nodes += stage.nodes;
-        shown.back().end = stage.end;
-    }
-    return shown;
+    return session.hasFailedByHand() || (session.stop() && session.stop()->kind < RunStop::Kind::Cleared);
 }
 
-QString resultOf(const StepStage &stage, const RolloutState &state)
-{
-    const ProcedurePlan &plan = *state.plan;
-    if (stage.nodes.isEmpty())
-        return effectOf(stage, plan, words::wording().language());
-    QStringList sentences{plan.kind().isUpgrade() ? GuideProgress::tr("Now on %1.").arg(Wording::plain(plan.to, 40))
-                                                  : GuideProgress::tr("Done.")};
-    if (const Gate *gate = soak::comparingGate(&plan.steps[stage.end - 1]);
-        gate && gate->nodes == stage.nodes && state.gates.contains(gate->id))
-        sentences << guide_words::text(state.gates.at(gate->id).evidence);
-    return sentences.join(u' ');
-}
-
-GuideSection stages(const GuideController &session, const QDateTime &utc)
+GuideMark markOfStep(const GuideController &session, std::size_t index)
 {
     const RolloutState &state = session.state();
-    const RunStop *stop = session.stop();
-    const bool hasStopped = stop && stop->kind < RunStop::Kind::Cleared;
-    GuideSection section{.id = u"stages"_s};
-    for (const StepStage &stage : shownStages(state)) {
-        const bool isDone = stage.end <= state.step;
-        const bool isCurrent = !isDone && stage.first <= state.step;
-        const bool isOverridden = std::ranges::any_of(state.overrides, [&](const GateOverride &each) {
-            const auto steps = std::span(state.plan->steps).subspan(stage.first, stage.end - stage.first);
-            return std::ranges::count(steps, each.step, &ProcedureStep::id) > 0;
-        });
-        GuideRow &row = section.rows.emplace_back(
-            GuideRow{.mark = isDone                    ? (isOverridden ? GuideMark::Warning : GuideMark::Good)
-                             : isCurrent && hasStopped ? GuideMark::Bad
-                                                       : GuideMark::Waiting,
-                     .text = isDone                  ? resultOf(stage, state)
-                             : isCurrent             ? guide_words::text(state.current()->title)
-                             : stage.nodes.isEmpty() ? effectOf(stage, *state.plan, words::wording().language())
-                                                     : GuideProgress::tr("Not begun"),
-                     .label = stage.nodes.size() > 2  ? GuideProgress::tr("%1 nodes").arg(stage.nodes.size())
-                              : stage.nodes.isEmpty() ? guide_words::text(stage.name)
-                                                      : Wording::plain(stage.nodes.join(u", "), 40),
-                     .isCurrent = isCurrent});
-        if (isDone || isCurrent)
-            row.aside = words::age(Milliseconds(std::max<qint64>(
-                0, state.times[stage.first].enteredAt.msecsTo(isDone ? state.times[stage.end - 1].doneAt : utc))));
+    if (index >= state.step)
+        return index == state.step && hasGoneWrong(session) ? GuideMark::Bad : GuideMark::Waiting;
+    return std::ranges::contains(state.overrides, state.plan->steps[index].id, &GateOverride::step) ? GuideMark::Warning
+                                                                                                    : GuideMark::Good;
+}
+
+/// The steps of the stage that a run has reached.
+GuideSection turn(const GuideController &session)
+{
+    const RolloutState &state = session.state();
+    GuideSection section{.id = u"turn"_s, .isCondition = true};
+    for (const StepStage &stage : stagesOf(*state.plan)) {
+        if (state.step < stage.first || stage.end <= state.step)
+            continue;
+        for (std::size_t i = stage.first; i < stage.end; ++i)
+            section.rows.push_back({.mark = markOfStep(session, i),
+                                    .text = guide_words::text(state.plan->steps[i].title),
+                                    .isCurrent = i == state.step});
     }
     return section;
 }
@@ -131,12 +97,11 @@ GuideSection changes(const Rollout &rollout)
 GuideSection waysOn(const GuideController &session)
 {
     const WayBackNow back = wayBackOf(session.rollout());
-    const RunStop *stop = session.stop();
     GuideSection section{.id = u"ways"_s, .heading = GuideProgress::tr("If you roll back now"), .isCondition = true};
     if (back.sentences.empty())
         return section;
     section.rows.push_back({.text = back.in(words::wording().language())});
-    if (!stop || stop->kind >= RunStop::Kind::Cleared || !back.isPossible)
+    if (!hasGoneWrong(session) || !back.isPossible)
         return section;
     section.heading = GuideProgress::tr("Two ways on");
     section.rows = {{.text = GuideProgress::tr("Roll back."), .details = {section.rows.front().text}},
@@ -176,6 +141,10 @@ GuideSummary summary(const GuideController &session, const ClusterState &cluster
     const Rollout &rollout = session.rollout();
     const RolloutState &state = session.state();
     const QString title = guide_words::text(state.plan->title);
+    if (session.hasFailedByHand())
+        return {GuideMark::Bad,
+                GuideProgress::tr("This step has failed: %1").arg(guide_words::text(state.current()->title)),
+                guide_words::text(usersNow(rollout))};
     if (const RunStop *stop = session.stop(); stop && !state.isPaused) {
         const bool isBad = stop->kind < RunStop::Kind::Cleared;
         const QString reason =
@@ -187,7 +156,7 @@ GuideSummary summary(const GuideController &session, const ClusterState &cluster
                 guide_words::text(usersNow(rollout))};
     }
     QStringList parts;
-    if (session.goAhead() && !state.isPaused)
+    if (session.goAhead() && !state.isPaused && !rollout.timeLeft()) // later, the line needs the room
         parts << (session.goAhead()->isCheckingLogins()
                       ? GuideProgress::tr("Rollcall is trying the logins")
                       : GuideProgress::tr("Rollcall is running the steps, and stops at anything unexpected"));
@@ -211,17 +180,48 @@ GuideSummary summary(const GuideController &session, const ClusterState &cluster
             parts.join(u" · "_s)};
 }
 
-std::vector<GuideSection> progress(const GuideController &session, TimePoint at, const QDateTime &utc)
+std::vector<StepperRow> stepper(const GuideController &session)
+{
+    const RolloutState &state = session.state();
+    const std::vector<StepStage> all = stagesOf(*state.plan);
+    std::vector<StepperRow> rows;
+    const StepStage *last = nullptr;
+    qsizetype joined = 0;
+    for (const StepStage &stage : all) {
+        // So that fifty nodes take no more rows than four.
+        if (all.size() > 6 && last && !stage.nodes.isEmpty() && !last->nodes.isEmpty() &&
+            (stage.end <= state.step || last->first > state.step)) {
+            rows.back().label = GuideProgress::tr("%1 nodes").arg(joined += stage.nodes.size());
+            continue;
+        }
+        last = &stage;
+        joined = stage.nodes.size();
+        rows.push_back({joined > 2 ? GuideProgress::tr("%1 nodes").arg(joined)
+                                   : Wording::plain(guide_words::text(stage.name), 40)});
+        for (std::size_t i = stage.first; i < stage.end; ++i) {
+            const ProcedureStep &step = state.plan->steps[i];
+            rows.back().steps.push_back({markOfStep(session, i), i == state.step, guide_words::stepWord(step.name()),
+                                         guide_words::text(step.title)});
+        }
+    }
+    return rows;
+}
+
+std::vector<GuideSection> progress(const GuideController &session, TimePoint at)
 {
     const Rollout &rollout = session.rollout();
     const RolloutState &state = session.state();
     const RunStop *stop = session.stop();
     std::vector<GuideSection> own =
         step(rollout, at, !session.runner().offer(true).commands.empty() || state.openRun());
-    std::vector<GuideSection> sections{stages(session, utc)};
+    std::vector<GuideSection> sections;
+    if (session.hasFailedByHand())
+        sections.push_back(changes(rollout));
     GuideRow ran = transcript(session, session.isRunning());
     if (session.isRunning()) {
         std::erase_if(own, [&session](const GuideSection &each) { return !mattersInRun(each, session); });
+        if (!stop)
+            sections.push_back(turn(session));
         sections.push_back(stop ? cause(*stop) : now(session));
         if (stop && stop->kind < RunStop::Kind::Cleared)
             own.push_back(changes(rollout));
@@ -239,7 +239,9 @@ std::vector<GuideSection> progress(const GuideController &session, TimePoint at,
     std::ranges::move(own, std::back_inserter(sections));
     sections.push_back(stepsFrom(*state.plan, state.step + 1, GuideProgress::tr("Later steps")));
     const auto firstCondition = std::ranges::find_if(sections, &GuideSection::isCondition);
-    sections.insert(stop && stop->kind < RunStop::Kind::Held ? firstCondition : sections.end(), waysOn(session));
+    sections.insert(session.hasFailedByHand() || (stop && stop->kind < RunStop::Kind::Held) ? firstCondition
+                                                                                            : sections.end(),
+                    waysOn(session));
     std::erase_if(sections, [](const GuideSection &each) { return each.rows.empty(); });
     return sections;
 }

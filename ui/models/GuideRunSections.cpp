@@ -180,12 +180,15 @@ std::vector<GuideAction> actions(const GuideController &session, bool canRehears
     std::vector<GuideAction> next; // whichever comes first leads on
     std::vector<GuideAction> others;
     if (state.isPaused)
-        next.push_back({Action::Resume, {}, GuideRuns::tr("Resume")});
+        next.push_back(
+            {Action::Resume, {}, session.hasFailedByHand() ? GuideRuns::tr("Try Again") : GuideRuns::tr("Resume")});
     std::vector<GuideAction> &ofCommand = session.isRunning() ? others : next;
     if (runner.isFollowing() && !runner.isCancelling())
         ofCommand.push_back({Action::Cancel, {}, GuideRuns::tr("Stop the command…"), false});
     if (state.openRun() && (runner.isCancelling() || !runner.trouble().isEmpty()))
         ofCommand.push_back({Action::Abandon, {}, GuideRuns::tr("Stop waiting…"), false});
+    if (stop && !stop->needPassword.isEmpty())
+        next.push_back({Action::Password, {}, GuideRuns::tr("Enter the Password…")});
     if (stop && stop->lasts() && stop->kind != RunStop::Kind::Held)
         next.push_back({Action::GoOn, {}, stop->needsRetry() ? GuideRuns::tr("Try Again") : GuideRuns::tr("Go On")});
     if (const bool isAskedAgain = stop && stop->kind == RunStop::Kind::AsksAgain;

@@ -40,9 +40,9 @@ GuideSection stepsFrom(const ProcedurePlan &plan, std::size_t first, const QStri
 /// What cannot be written here, and the locks that were left on hosts.
 QStringList troubles(const GuideController &session);
 GuideSummary summary(const GuideController &session, const ClusterState &cluster);
-/// A procedure in progress: its stages, the current step or why its run has stopped, and the way back. `now` is for
-/// ages.
-std::vector<GuideSection> progress(const GuideController &session, TimePoint now, const QDateTime &utc);
+std::vector<StepperRow> stepper(const GuideController &session);
+/// A procedure in progress: the current step or why its run has stopped, and the way back. `now` is for ages.
+std::vector<GuideSection> progress(const GuideController &session, TimePoint now);
 /// The current step, for somebody who does it. `isRunnable`: they need not read its commands in order to type them.
 std::vector<GuideSection> step(const Rollout &rollout, TimePoint now, bool isRunnable = false);
 /// Adds to those sections how the new compares with the old, and why it is on hold.
@@ -59,8 +59,10 @@ struct GuideReport
 {
     GuideSummary summary;
     std::vector<GuideSection> sections = {};
+    GuideSection figures = {};
+    QString text = {}; ///< to be pasted into a chat
 };
-/// After the end. Action: `restore`; the row is a dump.
+/// After the end. Actions: `restore` (the row is a dump) and `clean-up`.
 GuideReport report(const Rollout &rollout, const QDateTime &utc, bool isRehearsal = false);
 
 /// Whether a hold has drained its node, and the choice is between going on and rolling back.

@@ -184,6 +184,7 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
     const QString journal = options.journal;
     options.workFolder = m_places.work;
     options.isRehearsal = isRehearsal(cluster);
+    options.asksForPassword = true;
     options.language = words::wording().language();
     if (const QString path = m_clusters.path(cluster); options.isRehearsal || !path.isEmpty())
         options.clusterFile = options.isRehearsal ? u"--demo"_s : path;

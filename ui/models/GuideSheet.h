@@ -80,6 +80,22 @@ struct GuideSection
     bool operator==(const GuideSection &) const = default;
 };
 
+/// A line of the stepper: one stage, or the turns of several nodes that are all done or all to come.
+struct StepperRow
+{
+    struct Step
+    {
+        GuideMark mark = GuideMark::Waiting;
+        bool isCurrent = false;
+        QString word; ///< may be empty
+        QString title;
+        bool operator==(const Step &) const = default;
+    };
+    QString label;
+    std::vector<Step> steps = {};
+    bool operator==(const StepperRow &) const = default;
+};
+
 /// What stands at the top of the page.
 struct GuideSummary
 {

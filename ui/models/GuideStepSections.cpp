@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The guide page during a procedure and after it.
+#include "guide/rollout/HostLock.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/Rollback.h"
@@ -312,14 +313,16 @@ std::vector<GuideSection> step(const Rollout &rollout, TimePoint now, bool isRun
 
 GuideReport report(const Rollout &rollout, const QDateTime &utc, bool isRehearsal)
 {
-    static constexpr std::array Marks{GuideMark::Good, GuideMark::Unknown, GuideMark::Warning,
-                                      GuideMark::Bad,  GuideMark::Waiting, GuideMark::Warning};
+    static constexpr std::array Marks{GuideMark::Good,    GuideMark::Unknown, GuideMark::Warning, GuideMark::Bad,
+                                      GuideMark::Waiting, GuideMark::Warning, GuideMark::Warning};
     const RolloutState &state = rollout.state();
     ReportOutline::Options options = outlineOptions(rollout, utc);
     options.isRehearsal = isRehearsal;
     const ReportOutline outline = outlineOf(state, options);
     GuideReport report{
-        {Marks.at(static_cast<std::size_t>(outline.verdict)), outline.headline, guide_words::text(state.plan->title)}};
+        {Marks.at(static_cast<std::size_t>(outline.verdict)), outline.headline,
+         guide_words::text(state.plan->title) + u" · "_s +
+             GuideSections::tr("%1 to %2").arg(words::moment(state.startedAt), words::moment(state.endedAt))}};
     std::ranges::transform(outline.sections, std::back_inserter(report.sections), sectionOf);
     offerNextPlugin(report.sections.front(), state);
     if (const std::optional<DumpOffer> offer = dumpOfferOf(state))
@@ -329,7 +332,28 @@ GuideReport report(const Rollout &rollout, const QDateTime &utc, bool isRehearsa
                                           .text = guide_words::text(offer->text),
                                           .details = {Wording::plain(offer->path, 300)},
                                           .actions = {{u"restore"_s, GuideSections::tr("Plan the Restore")}}}}});
+    if (state.phase == RolloutPhase::Completed && state.plan->kind().isUpgrade() &&
+        !hostLock::hostsOf(state).isEmpty() && state.plan->step(PlanTrait::BacksUp))
+        report.sections.push_back(
+            {.id = u"kept"_s,
+             .rows = {{.text = GuideSections::tr("What a rollback needs stays on the hosts."),
+                       .details = {GuideSections::tr("Keep it for as long as you may want to go back.")},
+                       .actions = {{u"clean-up"_s, GuideSections::tr("Clean Up…"), {}, true}}}}});
     report.sections.push_back(course(state));
+    // The figures say what users experienced, unless something went wrong.
+    const bool wentWell = state.phase == RolloutPhase::Completed && !state.plan->isRollback() &&
+                          state.impact.requests > 0 && state.impact.incidents.isEmpty();
+    const auto isNotable = [wentWell](const GuideSection &each) {
+        return each.id == "experience"_L1 ? !wentWell
+                                          : !QStringList{u"absences"_s, u"confirmed"_s, u"course"_s}.contains(each.id);
+    };
+    report.sections.insert(
+        std::stable_partition(report.sections.begin(), report.sections.end(), isNotable),
+        {.id = u"rest"_s, .heading = GuideSections::tr("Steps and checks"), .isFolded = true, .foldsRest = true});
+    report.figures.id = u"figures"_s;
+    for (const ReportOutline::Figure &figure : outline.figures)
+        report.figures.rows.push_back({.text = figure.value, .details = {figure.caption}, .isLarge = true});
+    report.text = outline.summary;
     return report;
 }
 

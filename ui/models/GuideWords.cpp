@@ -151,12 +151,37 @@ QString gate(const Gate &gate)
     return conditionText(gate, words::wording().language());
 }
 
+QString stepWord(const QString &name)
+{
+    static const QHash<QString, const char *> Words{{u"backup"_s, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
+                                                    {u"prepare"_s, QT_TRANSLATE_NOOP("GuideWords", "Download")},
+                                                    {u"drain"_s, QT_TRANSLATE_NOOP("GuideWords", "Take out")},
+                                                    {u"stop"_s, QT_TRANSLATE_NOOP("GuideWords", "Stop")},
+                                                    {u"replace"_s, QT_TRANSLATE_NOOP("GuideWords", "Install")},
+                                                    {u"start"_s, QT_TRANSLATE_NOOP("GuideWords", "Start")},
+                                                    {u"undrain"_s, QT_TRANSLATE_NOOP("GuideWords", "Put back")},
+                                                    {u"soak"_s, QT_TRANSLATE_NOOP("GuideWords", "Watch")},
+                                                    {u"verify"_s, QT_TRANSLATE_NOOP("GuideWords", "Check")},
+                                                    {u"tidy"_s, QT_TRANSLATE_NOOP("GuideWords", "Tidy up")}};
+    static const QRegularExpression Variety(u"-(again|all|alone|running|back)$"_s);
+    const char *word = Words.value(QString(name).remove(Variety));
+    return word ? GuideWords::tr(word) : QString();
+}
+
+bool hasWarnings(const GuideDraft &draft)
+{
+    return draft.prepared()->plan.decision == Plan::Decision::Warn ||
+           std::ranges::any_of(draft.checks(), [](const Check &check) { return check.result >= Check::Result::Warn; });
+}
+
 QString verdict(const GuideDraft &draft)
 {
-    const bool warns = draft.decision() == Plan::Decision::Warn;
+    const bool warns = hasWarnings(draft);
     const QString title = text(draft.steps()->title);
     if (draft.reason(PlanReason::Kind::NotNow))
         return GuideWords::tr("Not now: %1").arg(title);
+    if (!warns && draft.decision() == Plan::Decision::Warn)
+        return GuideWords::tr("Ready, as far as it could be checked: %1").arg(title);
     if (draft.isUpgrade())
         return (warns ? GuideWords::tr("Ready to upgrade to %1, with warnings")
                       : GuideWords::tr("Ready to upgrade to %1"))

@@ -18,8 +18,12 @@ QString text(const GuideText &text);
 /// are.
 QString procedure(const QString &id);
 QString strategy(const QString &id);
+/// One word for a step of this name; empty for a step that is seldom taken.
+QString stepWord(const QString &name);
 /// What a gate asks for, such as `Stopped: app1`; for a question to the user, the question.
 QString gate(const Gate &gate);
+/// Whether anything was seen that speaks against the plan, as opposed to checks that could not be made.
+bool hasWarnings(const GuideDraft &draft);
 /// `Ready to upgrade to 11.7.13`, for a plan that can be started.
 QString verdict(const GuideDraft &draft);
 /// `Step 7 of 23`

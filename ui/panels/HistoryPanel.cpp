@@ -224,20 +224,27 @@ void HistoryPanel::showPresent()
 {
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     CardLines lines;
+    const auto add = [&](const OutlookLine &line) {
+        lines.push_back({CardLine::Kind::Check,
+                         line.text,
+                         {},
+                         line.note,
+                         line.state == State::Warning ? Tone::Warning : Tone::Neutral});
+        const QString procedure = isSingleServer(*state) ? u"upgrade-with-downtime "_s : u"upgrade "_s;
+        if (!line.upgradeTo.isEmpty() && !m_clusters.isRecorded())
+            lines.push_back({.kind = CardLine::Kind::Remedy,
+                             .text = tr("Plan the upgrade to %1").arg(line.upgradeTo),
+                             .link = {.page = u"guide"_s, .search = procedure + line.upgradeTo}});
+    };
+    if (const std::optional<OutlookLine> fixes = missingFixes(*state, m_releases, words::wording())) {
+        lines.push_back({CardLine::Kind::Section, tr("Security fixes")});
+        add(*fixes);
+    }
     std::optional<bool> wasPast;
     for (const OutlookLine &each : comingUp(*state, m_releases, localPeriodStyle())) {
         if (std::exchange(wasPast, each.isPast) != each.isPast)
             lines.push_back({CardLine::Kind::Section, each.isPast ? tr("Overdue") : tr("Coming up")});
-        lines.push_back({CardLine::Kind::Check,
-                         each.text,
-                         {},
-                         each.note,
-                         each.state == State::Warning ? Tone::Warning : Tone::Neutral});
-        if (!each.upgradeTo.isEmpty() && !m_clusters.isRecorded())
-            lines.push_back({.kind = CardLine::Kind::Remedy,
-                             .text = tr("Plan the upgrade to %1").arg(each.upgradeTo),
-                             .link = {.page = u"guide"_s,
-                                      .search = (isSingleServer(*state) ? u"upgrade-with-downtime"_s : u"upgrade"_s)}});
+        add(each);
     }
     m_coming->setLines(lines);
     m_membership->setLines(m_hasMembership ? membershipOf(*state) : CardLines());

@@ -92,6 +92,7 @@ public:
         addPurpose(prepared);
         addTrial(prepared);
         addWarnings(prepared);
+        addPluginsAtRisk(prepared);
         addTasks(prepared, options);
         addNotes(plan);
         addSources(prepared);
@@ -238,6 +239,29 @@ private:
                      .value(0),
                  asOneLine({reason.values.value(u"remedy"_s)}), Tone::Warning});
         }
+    }
+
+    /// The vendor's notes name a kind of plugin, and only the user can tell which of these are of that kind.
+    void addPluginsAtRisk(const Preparation &prepared)
+    {
+        QString plugins;
+        QStringList kinds;
+        for (const PlanQuestion &question : prepared.questions) {
+            const auto isDue = [&question](const PlanTask &task) {
+                return task.condition == question.condition && task.due == PlanTask::Due::Before &&
+                       task.laterStage.isEmpty();
+            };
+            if (const QString own = question.seen.value(u"ownPlugins"_s);
+                !own.isEmpty() && std::ranges::any_of(prepared.tasks, isDue)) {
+                plugins = Wording::plain(own, 1000);
+                kinds << question.condition;
+            }
+        }
+        if (!plugins.isEmpty())
+            m_made.warnings.push_back(
+                {say(QT_TRANSLATE_NOOP("Wording", "These plugins run here, and may break: {value}."), plugins),
+                 {say(QT_TRANSLATE_NOOP("Wording", "The vendor's notes warn of: {value}."), kinds.join(u"; "_s))},
+                 Tone::Warning});
     }
 
     void addTasks(const Preparation &prepared, const PlanOutline::Options &options)

@@ -276,8 +276,7 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP("Wording",
                                  "The last trial of {to} failed on {date}. Fix the cause, then try it again.");
     case Kind::NotNow:
-        return QT_TRANSLATE_NOOP("Wording",
-                                 "{problem} Fix this critical problem first, unless the upgrade is its cure.");
+        return QT_TRANSLATE_NOOP("Wording", "{problem} Fix this critical problem first, unless this is its cure.");
     case Kind::RolledBack:
         return QT_TRANSLATE_NOOP("Wording", "The last upgrade to {to} was rolled back on {date}. {cause}");
     case Kind::HalfDone:
@@ -303,8 +302,7 @@ const char *sentenceOf(const PlanReason &reason)
                          "Wording",
                          "Docker on {node} is rootless. These steps use sudo, which would reach another engine.")
                    : QT_TRANSLATE_NOOP("Wording",
-                                       "sudo on {node} does not work without a password, so Rollcall cannot run these "
-                                       "steps for you. Allow it (NOPASSWD), or follow them by hand.");
+                                       "sudo on {node} does not work without a password. A run asks for it once.");
     case Kind::LittleRoom:
         return reason.values.value(u"path"_s).isEmpty()
                    ? QT_TRANSLATE_NOOP("Wording", "The dump may not fit: the database has {need} MB, and {free} MB are "

@@ -218,17 +218,28 @@ Result<void> refusePendingMigration(Plan &plan, const ClusterState &state)
     return {};
 }
 
-/// Only a warning, because the upgrade may be the cure.
-void warnOfCriticalProblem(Plan &plan, const ClusterState &state, const Wording &wording)
+/// Only a warning, because the procedure may be the cure. `concerns` tells whether a problem's cause speaks against it.
+void warnOfCriticalProblem(Plan &plan, const ClusterState &state, const Wording &wording,
+                           const std::function<bool(const Finding &)> &concerns)
 {
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
     for (const Problem &problem : diagnosis->problems) {
-        const Code cause = problem.cause().code;
-        if (problem.severity == Severity::Critical && cause != Code::VersionMismatch && cause != Code::SchemaMismatch)
+        if (problem.severity == Severity::Critical && concerns(problem.cause()))
             return addReason(plan, {PlanReason::Kind::NotNow,
                                     PlanReason::Weight::Warning,
                                     {{u"problem"_s, wording.message(*state.file, problem.cause())}}});
     }
+}
+
+/// Whether the steps take a node from its users that has no part in this trouble.
+bool takesOutBystander(const ProcedurePlan &steps, const ClusterFile &file, const Finding &cause)
+{
+    QSet<QString> troubled;
+    for (const TargetId target : cause.targets)
+        troubled << file.targetName(target);
+    return std::ranges::any_of(steps.steps, [&troubled](const ProcedureStep &step) {
+        return std::ranges::any_of(step.drained, [&troubled](const QString &node) { return !troubled.contains(node); });
+    });
 }
 
 void remarkOnHalfDone(Preparation &made, const ClusterState &state, const PlanInput &input, const Wording &wording)
@@ -280,7 +291,9 @@ void addCircumstances(Plan &plan, const ClusterState &state, const GuideRequest 
     } else if (request.lastTrial) {
         recallTrial(plan, *request.lastTrial, state);
     }
-    warnOfCriticalProblem(plan, state, wording);
+    warnOfCriticalProblem(plan, state, wording, [](const Finding &cause) {
+        return cause.code != Code::VersionMismatch && cause.code != Code::SchemaMismatch;
+    });
     const auto last = std::ranges::find(request.rollbacks, plan.to.toString(), &PastRollback::version);
     if (last != request.rollbacks.end())
         addReason(plan, {PlanReason::Kind::RolledBack,
@@ -435,6 +448,12 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
             rules.book ? rules.book.value().plan(*made.file, made.stage) : rules.book.error());
     if (made.steps->ok()) {
         announce(made.plan, made.steps->value(), rules.book.value(), state);
+        if (!made.hasUpgradePlan && !choices.kind().isFailover() && !choices.kind().copiesData() &&
+            !choices.kind().disablesPlugin())
+            warnOfCriticalProblem(made.plan, state, wording, [&](const Finding &cause) {
+                return !(choices.kind().isOfSettings() && isSettingsMismatch(cause.code)) &&
+                       takesOutBystander(made.steps->value(), *state.file, cause);
+            });
         remarkOnStoppedNodes(made.plan, made.steps->value(), state);
         const auto stops = [](const ProcedureStep &step) {
             return std::ranges::contains(step.exit, GateKind::Stopped, &Gate::kind);

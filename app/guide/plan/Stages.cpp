@@ -4,6 +4,7 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <span>
 
 namespace rollcall {
 
@@ -42,6 +43,36 @@ std::vector<StepStage> stagesOf(const ProcedurePlan &plan)
         stages.back().cutsOff |= plan.isDowntime(step);
     }
     return stages;
+}
+
+std::vector<std::vector<StepStage>> foldedStagesOf(const ProcedurePlan &plan, std::size_t first, std::size_t end)
+{
+    const auto stepsOf = [&plan](const StepStage &stage) {
+        return std::span(plan.steps).subspan(stage.first, stage.end - stage.first);
+    };
+    const auto repeats = [&](const StepStage &next, const StepStage &one) {
+        return !one.nodes.isEmpty() && !next.nodes.isEmpty() && one.cutsOff == next.cutsOff &&
+               std::ranges::equal(stepsOf(one), stepsOf(next), {}, &ProcedureStep::name, &ProcedureStep::name);
+    };
+    std::vector<std::vector<StepStage>> folded;
+    for (StepStage stage : stagesOf(plan)) {
+        stage.first = std::max(stage.first, first);
+        stage.end = std::min(stage.end, end);
+        if (stage.first >= stage.end)
+            continue;
+        if (folded.empty() || !repeats(stage, folded.back().front()))
+            folded.emplace_back();
+        folded.back().push_back(std::move(stage));
+    }
+    return folded;
+}
+
+QStringList laterNodesOf(const std::vector<StepStage> &turns)
+{
+    QStringList nodes;
+    for (const StepStage &turn : std::span(turns).subspan(1))
+        nodes += turn.nodes;
+    return nodes;
 }
 
 QString effectOf(const StepStage &stage, const ProcedurePlan &plan, const Wording::Language &language)

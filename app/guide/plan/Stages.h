@@ -17,6 +17,11 @@ struct StepStage
 };
 
 std::vector<StepStage> stagesOf(const ProcedurePlan &plan);
+/// The stages of the steps from `first` to before `end`. Nodes that take the same steps in turn share an entry.
+std::vector<std::vector<StepStage>> foldedStagesOf(const ProcedurePlan &plan, std::size_t first = 0,
+                                                   std::size_t end = SIZE_MAX);
+/// Those of all turns but the first.
+QStringList laterNodesOf(const std::vector<StepStage> &turns);
 /// The titles of its steps, as sentences.
 QString effectOf(const StepStage &stage, const ProcedurePlan &plan, const Wording::Language &language);
 

@@ -145,7 +145,7 @@ private:
         step.exit = gates(from.backExit, step.id, nodes);
         // A proxy whose file was changed but not loaded looks fine, until the next reload.
         const bool mayBeHalfDone =
-            forward.id == m_request.values.value(UnfinishedKey) && forward.commands.size() > 1 &&
+            forward.id == m_request.values.value(UnfinishedKey) && !forward.commands.empty() &&
             std::ranges::any_of(from.commands, [](const CommandTemplate &each) {
                 return each.operation == "proxy.drain"_L1 || each.operation == "proxy.restore"_L1;
             });
@@ -411,7 +411,7 @@ private:
         if (!m_values->holds(command.when, node))
             return {};
         if (command.operation.isEmpty())
-            return {{command.on, command.run}};
+            return {{.on = command.on, .run = command.run, .script = command.script, .given = command.given}};
         const Operations &of = command.operation.startsWith("proxy."_L1) ? m_values->proxy()
                                                                          : Operations::ofService(m_nodes[node].install);
         if (const auto found = of.changing.find(command.operation.section(u'.', 1)); found != of.changing.end())
@@ -433,9 +433,10 @@ private:
         return {};
     }
 
-    static bool isOfNode(const Operations::Line &line)
+    static bool isOfNode(const Operations::Line &line, const CommandTemplate &command)
     {
-        return line.on == "node"_L1 || line.on == "api"_L1 ||
+        const bool isProxysScript = !line.script.isEmpty() && command.operation.startsWith("proxy."_L1);
+        return line.on == "node"_L1 || line.on == "api"_L1 || isProxysScript ||
                std::ranges::any_of(placeholdersIn(line.run),
                                    [](const QString &name) { return nodePlaceholders().contains(name); });
     }
@@ -444,16 +445,16 @@ private:
     {
         std::vector<ProcedureCommand> made;
         for (const CommandTemplate &each : from) {
-            // Line by line, so that the proxy is reloaded once, after all nodes are marked.
+            // Line by line, so that what is about no node runs once, after the lines for all of them.
             std::multimap<std::size_t, ProcedureCommand> byLine;
             const QStringList about = within(each.each, nodes);
             for (const QString &node : about) {
                 const std::vector<Operations::Line> lines = linesOf(each, node);
                 for (std::size_t i = 0; i < lines.size(); ++i) {
-                    if (node != about.front() && !isOfNode(lines[i]))
+                    if (node != about.front() && !isOfNode(lines[i], each))
                         continue;
-                    const QString run =
-                        each.script.isEmpty() ? filled(lines[i].run, each.isOptional, node) : filledScript(each, node);
+                    const QString run = lines[i].script.isEmpty() ? filled(lines[i].run, each.isOptional, node)
+                                                                  : filledScript(lines[i], node);
                     if (!run.isEmpty())
                         byLine.insert({i, {hostOf(lines[i].on, node), run, text(each.title, nodes)}});
                 }
@@ -495,7 +496,7 @@ private:
     {
         if (line == "{command}"_L1) // the user's own, which is no word of ours
             return m_request.values.value(u"command"_s);
-        QString run = m_values->withMerge(m_values->withSnippets(line, node), node);
+        QString run = m_values->withSnippets(line, node);
         if (const InstallSettings &install = m_nodes[node].install; run.contains("{asRoot}"_L1))
             run.replace("{asRoot}"_L1, install.kind == InstallSettings::Kind::Docker
                                            ? Operations::ofService(install).expanded(u"sudo {service.exec}"_s)
@@ -512,7 +513,7 @@ private:
         return filledCommand(run, [&](QStringView name) { return m_values->value(name.toString(), node); });
     }
 
-    QString filledScript(const CommandTemplate &command, const QString &node)
+    QString filledScript(const Operations::Line &command, const QString &node)
     {
         const QString run = scriptCommand(command.script, [&](const QString &name) {
             const QString form = m_values->withSnippets(command.given.value(name, u'{' + name + u'}'), node);

@@ -273,18 +273,6 @@ Result<void> PlanValues::checkDataValues() const
     return {};
 }
 
-QString PlanValues::withMerge(QString command, const QString &node) const
-{
-    if (!command.contains("{merge}"_L1))
-        return command;
-    // Never from the request, which a journal could forge.
-    command.replace("{merge}"_L1, u'\'' + m_book.values.value(u"merge"_s) + u'\'');
-    const QString list = command.contains("{ownSettings}"_L1) ? u"ownSettings"_s : u"namedSettings"_s;
-    QStringList words = value(list, node).split(u' ');
-    std::ranges::transform(words, words.begin(), shellWord);
-    return command.replace(u'{' + list + u'}', words.join(u' '));
-}
-
 QString PlanValues::filledText(const QString &text, const QString &node, int depth) const
 {
     QString result = text;

@@ -33,8 +33,6 @@ public:
     Result<void> checkDataValues() const;
     /// Whether the request has all that a procedure `needs`.
     Result<void> check(const QStringList &needs) const;
-    /// Fills in the script that merges two configurations, and its lists of settings. They are too long for one value.
-    QString withMerge(QString command, const QString &node) const;
     /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.
     QString sourceFor(const QString &node) const;
     /// The node on whose host the database is, or else `database`.

@@ -12,42 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Breaks the line after each `&&` and `||` outside quotes, and after a `|` in a long line.
-QString brokenIntoLines(const QString &command)
-{
-    constexpr qsizetype LongLine = 50;
-    constexpr qsizetype LongScript = 600;
-    QString lines;
-    QChar quote;
-    qsizetype depth = 0;
-    for (qsizetype i = 0; i < command.size(); ++i) {
-        const QChar c = command[i];
-        if (c == u'#' && quote.isNull() && (i == 0 || command[i - 1] == u' ')) // a break would end the comment
-            return lines + command.sliced(i);
-        const bool isLong = lines.size() - lines.lastIndexOf(u'\n') > LongLine;
-        if (c == u' ' && quote.isNull() &&
-            (lines.endsWith(" &&"_L1) || lines.endsWith(" ||"_L1) || (isLong && lines.endsWith(" |"_L1)))) {
-            lines += u'\n' + QString(2 * (depth + (lines.endsWith(" |"_L1) ? 1 : 0)), u' ');
-            continue;
-        }
-        // Two quoted parts that touch are one word, so a long script in quotes can have a line for each statement.
-        if (c == u' ' && quote == u'\'' && lines.endsWith(u';') && command.size() > LongScript && isLong) {
-            lines += u" '\\\n'"_s;
-            continue;
-        }
-        lines += c;
-        if (c == u'\\' && quote != u'\'' && i + 1 < command.size())
-            lines += command[++i];
-        else if ((c == u'\'' || c == u'"') && (quote.isNull() || quote == c))
-            quote = quote.isNull() ? c : QChar();
-        else if (quote.isNull() && (c == u'(' || c == u'{'))
-            ++depth;
-        else if (quote.isNull() && (c == u')' || c == u'}') && depth > 0)
-            --depth;
-    }
-    return lines;
-}
-
 /// In a subshell if it would undo the chain's stop at a failure, or change the folder for what follows.
 QString chainable(const QString &command)
 {
@@ -65,8 +29,8 @@ QString chained(std::span<const ProcedureCommand> commands)
     QStringList links;
     for (const ProcedureCommand &command : commands) {
         QString link = command.run;
-        if (!isWholeScript(link))
-            link = brokenIntoLines(commands.size() > 1 ? chainable(link) : link);
+        if (!isWholeScript(link) && commands.size() > 1)
+            link = chainable(link);
         if (&command != &commands.back()) // a here-document follows the line with its `&&`
             link.insert(isWholeScript(command.run) ? link.indexOf(u'\n') : link.size(), " &&"_L1);
         links << link;
@@ -134,25 +98,14 @@ std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
     return scripts;
 }
 
-QStringList readableLines(const QString &command)
-{
-    return (command.size() > 100 && !isWholeScript(command) ? brokenIntoLines(command) : command).split(u'\n');
-}
-
 QStringList commandLines(const std::vector<ProcedureCommand> &commands)
 {
-    constexpr qsizetype LongCommand = 200;
     QStringList lines;
     GuideText title;
     for (const ProcedureCommand &command : withHostsJoined(commands)) {
         if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
             lines.append(u"# "_s + title.english());
-        const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand && !isWholeScript(command.run);
-        QString prompt = command.host + u"$ "_s;
-        for (const QString &line : isBroken ? readableLines(command.run) : QStringList{command.run})
-            lines.append(isBroken && line.startsWith(u'\'') && lines.last().endsWith(u'\\')
-                             ? line
-                             : std::exchange(prompt, QString(prompt.size(), u' ')) + line);
+        lines.append(command.host + u"$ "_s + command.run);
     }
     return lines;
 }

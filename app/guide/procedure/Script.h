@@ -17,9 +17,7 @@ struct HostScript
 /// Pasted into a shell, a script is read as a whole and stops at its first failure. A title with other hosts than
 /// the one before begins new scripts.
 std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands);
-/// A long command in several lines, which mean the same to a shell.
-QStringList readableLines(const QString &command);
-/// For the terminal: `host$ command`, with titles as comments. Long commands take several lines. A script
+/// For the terminal: `host$ command`, with titles as comments. A script
 /// stays one entry with its line breaks, because it could not be pasted if it were indented.
 QStringList commandLines(const std::vector<ProcedureCommand> &commands);
 

@@ -38,12 +38,26 @@ const QHash<QString, QStringList> &scriptFiles()
     return scripts;
 }
 
-/// Like shellWord(), but always in quotes, and with room for a long list.
-QString quotedValue(const QString &value)
+/// Like shellWord(), but always in quotes, and with room for a long list. Quoted parts that touch are one word, so a
+/// long value goes on in the next line.
+QString assignment(const QString &name, const QString &value)
 {
     constexpr qsizetype LongestValue = 100'000;
+    constexpr qsizetype LongLine = 92;
+    constexpr qsizetype LineWithRoomForNoWord = 56;
     const QString shown = plainText(value.startsWith(u'-') ? QString(u"./"_s + value) : value, LongestValue);
-    return u'\'' + QString(shown).replace(u'\'', u"'\\''"_s) + u'\'';
+    QString text = name + u"='"_s;
+    const bool isLong = text.size() + shown.size() > LongLine;
+    qsizetype lineStart = 0;
+    for (const QChar c : shown) {
+        const bool endsWord = isLong && text.endsWith(u' ');
+        if (text.size() - lineStart >= (endsWord ? LineWithRoomForNoWord : LongLine) && !c.isLowSurrogate()) {
+            text += u"'\\\n'"_s;
+            lineStart = text.size() - 1;
+        }
+        text += c == u'\'' ? u"'\\''"_s : QString(c);
+    }
+    return text + u'\'';
 }
 
 struct ScriptAssembly
@@ -62,7 +76,7 @@ struct ScriptAssembly
         files << name;
         for (const QString &line : scriptFiles().value(name)) {
             if (const QRegularExpressionMatch match = Assignment.match(line); match.hasMatch()) {
-                assignments << match.captured(1) + u'=' + quotedValue(valueOf(match.captured(2)));
+                assignments << assignment(match.captured(1), valueOf(match.captured(2)));
             } else if (const QRegularExpressionMatch file = Include.match(line); file.hasMatch()) {
                 const QString form = file.captured(2).isEmpty() ? QString() : QString(u'.' + valueOf(file.captured(2)));
                 if (!add(u"lib/%1%2.sh"_s.arg(file.captured(1), form)))
@@ -91,9 +105,26 @@ QString scriptCommand(const QString &name, const std::function<QString(const QSt
     const auto isComment = [](const QString &line) { return line.startsWith(u'#'); };
     const qsizetype heading = std::ranges::find_if_not(script.body, isComment) - script.body.begin();
     const QStringList lines = script.body.first(heading) + script.assignments + script.body.sliced(heading);
+    const QString shell = name.endsWith(".user.sh"_L1)              ? u"sh"_s
+                          : script.files.contains(u"lib/home.sh"_s) ? u"sudo sh -s ~"_s
+                                                                    : u"sudo sh"_s;
     // The braces make the shell read all of it first: a paste that is cut short runs nothing, and no command eats the
     // rest as its input.
-    return u"sudo sh <<'ROLLCALL'\n{\n"_s + lines.join(u'\n') + u"\n} </dev/null\nROLLCALL"_s;
+    return shell + u" <<'ROLLCALL'\n{\n"_s + lines.join(u'\n') + u"\n} </dev/null\nROLLCALL"_s;
+}
+
+ScriptParts partsOf(const QString &command)
+{
+    static const QRegularExpression Value(uR"(^[a-z_]+='(?:.*\\\n)*.*\n)"_s, QRegularExpression::MultilineOption);
+    static const QRegularExpression Effect(u"^# Effect: (.*)"_s, QRegularExpression::MultilineOption);
+    const qsizetype headLength = std::max<qsizetype>(0, command.indexOf("\nset -eu\n"_L1) + 1);
+    QString head = command.first(headLength);
+    ScriptParts parts;
+    for (const QRegularExpressionMatch &value : Value.globalMatch(head))
+        parts.values << value.captured().chopped(1);
+    parts.effect = Effect.match(head).captured(1);
+    parts.rest = head.remove(Value) + command.sliced(headLength);
+    return parts;
 }
 
 } // namespace rollcall::procedures

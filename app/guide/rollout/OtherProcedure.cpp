@@ -27,8 +27,13 @@ std::optional<OtherProcedure> OtherProcedure::find(const ClusterFile &file, cons
         const Result<RolloutState> state = entries ? rolloutFrom(entries.value()) : entries.error();
         if (author.isRunning)
             return OtherProcedure{author.journal, state ? state.value().plan->title : GuideText(), true};
-        if (state && !state.value().isOver() && !interrupted)
-            interrupted = {author.journal, state.value().plan->title, false};
+        if (!state || state.value().isOver() || interrupted)
+            continue;
+        const ProcedurePlan &plan = *state.value().plan;
+        const std::size_t step = std::min(state.value().step, plan.steps.size() - 1);
+        interrupted = {
+            author.journal, plan.title, false, plan.request,
+            u"step %1 of %2: %3"_s.arg(step + 1).arg(plan.steps.size()).arg(plan.steps[step].title.english())};
     }
     return interrupted;
 }

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "guide/procedure/GuideText.h"
+#include "guide/procedure/Procedure.h"
 
 #include <optional>
 
@@ -16,6 +16,8 @@ struct OtherProcedure
     QString journal; ///< empty: unknown
     GuideText title;
     bool isRunning = false;
+    ProcedureRequest request = {}; ///< of one that was interrupted, like the next
+    QString position = {};         ///< `step 9 of 25: Stop Mattermost on app2`
 
     /// A running one if there is any. The procedure of `ownJournal` does not count.
     static std::optional<OtherProcedure> find(const ClusterFile &file, const QString &workFolder, const QDateTime &utc,

@@ -43,6 +43,8 @@ public:
                     unchecked(), inconclusive(), onlyConfirmed()});
         std::erase_if(all, [](const Section &each) { return each.lines.empty(); });
         std::tie(outline.verdict, outline.headline) = verdict();
+        outline.figures = figures();
+        outline.summary = summaryOf(outline);
         return outline;
     }
 
@@ -93,38 +95,72 @@ private:
             return {Aborted,
                     say(m_state.abortReason.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Aborted at {time}.")
                                                       : QT_TRANSLATE_NOOP("Wording", "Aborted at {time}: {why}"))};
-        if (m_state.plan->isRollback())
-            return {RolledBack, rollbackHeadline()};
-        if (!m_state.overrides.empty())
-            return {Overridden, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}, with overridden conditions."))};
-        if (m_test)
+        const ProcedurePlan &plan = *m_state.plan;
+        if (m_test && !plan.isRollback() && m_state.overrides.empty())
             return {m_test->outcome == PluginCalls::Outcome::Released ? Held : Unproven,
                     m_test->headline().in(m_language)};
-        if (!uncheckedOf(m_state).empty())
-            return {Unproven,
-                    say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Some conditions could not be checked."))};
-        if (!inconclusive().lines.empty())
-            return {Unproven,
-                    say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. At least one comparison was inconclusive."))};
-        return {Held, say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}. Every condition held."))};
+        QStringList sentences{
+            plan.isRollback() ? say(QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}."))
+            : plan.kind().isUpgrade()
+                ? m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Upgraded from {from} to {to}.")},
+                                {{"from", Wording::plain(plan.from)}, {"to", Wording::plain(plan.to)}})
+                : say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}."))};
+        // It names a reason only if the guide saw one. People also roll back for reasons of their own.
+        const QJsonObject hold = plan.isRollback() ? priorAccountOf(plan).value(u"hold").toObject() : m_state.lastHold;
+        if (!hold.isEmpty())
+            sentences << m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The change had been put on hold: {reason}")},
+                                       {{"reason", soak::reasonOf(hold).in(m_language)}});
+        const char *doubt =
+            !m_state.overrides.empty()      ? QT_TRANSLATE_NOOP("Wording", "Some conditions were overridden.")
+            : !uncheckedOf(m_state).empty() ? QT_TRANSLATE_NOOP("Wording", "Some conditions could not be checked.")
+            : !inconclusive().lines.empty() ? QT_TRANSLATE_NOOP("Wording", "At least one comparison was inconclusive.")
+                                            : nullptr;
+        if (doubt)
+            sentences << say(doubt);
+        return {plan.isRollback()            ? RolledBack
+                : !m_state.overrides.empty() ? Overridden
+                : !hold.isEmpty()            ? WasOnHold
+                : doubt                      ? Unproven
+                                             : Held,
+                sentences.join(u' ')};
     }
 
-    /// Names a reason only if the guide saw one. People also roll back for reasons of their own.
-    QString rollbackHeadline() const
+    std::vector<ReportOutline::Figure> figures() const
     {
-        const char *text =
-            !m_state.overrides.empty()
-                ? QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}, with overridden conditions.")
-            : !uncheckedOf(m_state).empty()
-                ? QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}. Some conditions could not be checked.")
-                : QT_TRANSLATE_NOOP("Wording", "Rolled back at {time}.");
-        QString headline = m_phrases.say({text}, {{"time", time(m_state.endedAt)}});
-        const QJsonObject hold = priorAccountOf(*m_state.plan).value(u"hold").toObject();
-        if (hold.isEmpty())
-            return headline;
-        return headline + u' ' +
-               m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The change had been put on hold: {reason}")},
-                             {{"reason", soak::reasonOf(hold).in(m_language)}});
+        std::vector<ReportOutline::Figure> figures;
+        const auto add = [&](const QString &value, const char *caption) {
+            figures.push_back({value, m_phrases.text({caption})});
+        };
+        const auto number = [this](qint64 count) { return m_phrases.figure(double(count)); };
+        if (m_state.isOver())
+            add(m_phrases.duration(Milliseconds(m_state.startedAt.msecsTo(m_state.endedAt))),
+                m_state.plan->isRollback() ? QT_TRANSLATE_NOOP("Wording", "for the rollback")
+                                           : QT_TRANSLATE_NOOP("Wording", "from start to end"));
+        const Impact impact = totalImpactOf(m_state);
+        if (impact.requests == 0)
+            return figures;
+        if (impact.longestGap.count() > 0)
+            add(m_phrases.duration(impact.longestGap), QT_TRANSLATE_NOOP("Wording", "longest gap in service"));
+        else if (impact.failed == 0 && !m_state.plan->hasDowntime()) // a short one may fall between two requests
+            add(m_phrases.text({QT_TRANSLATE_NOOP("Wording", "No downtime")}),
+                QT_TRANSLATE_NOOP("Wording", "seen through the proxy"));
+        add(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "{part} of {whole}")},
+                          {{"part", number(impact.failed)}, {"whole", number(impact.requests)}}),
+            QT_TRANSLATE_NOOP("Wording", "test requests failed"));
+        if (impact.failedOfUsers > 0)
+            add(number(*impact.failedOfUsers), QT_TRANSLATE_NOOP("Wording", "requests of users failed"));
+        return figures;
+    }
+
+    QString summaryOf(const ReportOutline &outline) const
+    {
+        QStringList lines{Wording::plain(m_state.plan->cluster) + u": "_s + m_state.plan->title.in(m_language),
+                          outline.headline};
+        for (const ReportOutline::Figure &figure : outline.figures)
+            lines << u"- %1 %2"_s.arg(figure.value, figure.caption);
+        for (const QString &incident : totalImpactOf(m_state).incidents)
+            lines << u"- "_s + Wording::plain(incident, 400);
+        return lines.join(u'\n');
     }
 
     Section pluginTest() const

@@ -10,7 +10,7 @@ namespace rollcall {
 /// How a procedure ended, for the window, the terminal and the export alike.
 struct ReportOutline
 {
-    enum class Verdict { Held, Unproven, Overridden, Aborted, Unfinished, RolledBack };
+    enum class Verdict { Held, Unproven, Overridden, Aborted, Unfinished, RolledBack, WasOnHold };
     struct Line : PlanOutline::Line
     {
         QString brief = {}; ///< English, for the terminal, which prints no headings; empty: the text is enough
@@ -21,6 +21,11 @@ struct ReportOutline
         QString id;
         QString heading;
         std::vector<Line> lines = {};
+    };
+    struct Figure
+    {
+        QString value;
+        QString caption;
     };
     struct Options
     {
@@ -34,7 +39,9 @@ struct ReportOutline
 
     Verdict verdict = Verdict::Unfinished;
     QString headline;
+    std::vector<Figure> figures;   ///< only what was measured
     std::vector<Section> sections; ///< each has lines
+    QString summary;               ///< a few lines of plain text, for a chat
 };
 
 ReportOutline outlineOf(const RolloutState &state, const ReportOutline::Options &options);

@@ -69,23 +69,6 @@ Span lengthOf(const RolloutState &state, const QDateTime &utc, const QString &no
     return span;
 }
 
-/// A rollback's, together with that of what it undoes.
-Impact totalImpactOf(const RolloutState &state)
-{
-    Impact total = Impact::fromJson(priorAccountOf(*state.plan)[u"impact"].toObject());
-    total.requests += state.impact.requests;
-    total.failed += state.impact.failed;
-    total.longestGap = std::max(total.longestGap, state.impact.longestGap);
-    total.failingSince = state.impact.failingSince;
-    if (state.impact.failedOfUsers)
-        total.addFailedOfUsers(*state.impact.failedOfUsers);
-    for (qsizetype i = 0; i < state.impact.incidents.size(); ++i) {
-        const QString cause = state.impact.causes.value(i);
-        total.noteIncident({cause.isEmpty() ? state.impact.incidents[i] : cause}, state.impact.incidents[i]);
-    }
-    return total;
-}
-
 const GateOverride *overrideOf(const RolloutState &state, const QString &gate)
 {
     for (const GateOverride &each : state.overrides) {
@@ -360,6 +343,22 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
 QJsonObject priorAccountOf(const ProcedurePlan &plan)
 {
     return QJsonDocument::fromJson(plan.request.values.value(u"priorAccount"_s).toUtf8()).object();
+}
+
+Impact totalImpactOf(const RolloutState &state)
+{
+    Impact total = Impact::fromJson(priorAccountOf(*state.plan)[u"impact"].toObject());
+    total.requests += state.impact.requests;
+    total.failed += state.impact.failed;
+    total.longestGap = std::max(total.longestGap, state.impact.longestGap);
+    total.failingSince = state.impact.failingSince;
+    if (state.impact.failedOfUsers)
+        total.addFailedOfUsers(*state.impact.failedOfUsers);
+    for (qsizetype i = 0; i < state.impact.incidents.size(); ++i) {
+        const QString cause = state.impact.causes.value(i);
+        total.noteIncident({cause.isEmpty() ? state.impact.incidents[i] : cause}, state.impact.incidents[i]);
+    }
+    return total;
 }
 
 std::vector<GuideText> experienceOf(const RolloutState &state)

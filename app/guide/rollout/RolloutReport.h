@@ -35,6 +35,8 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
 /// Empty unless the plan is a rollback.
 QJsonObject priorAccountOf(const ProcedurePlan &plan);
 
+/// A rollback's, together with that of what it undoes.
+Impact totalImpactOf(const RolloutState &state);
 /// What users experienced, with which every report opens. A rollback includes what it undoes.
 std::vector<GuideText> experienceOf(const RolloutState &state);
 

@@ -66,7 +66,7 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
     : m_cluster(std::move(cluster)),
       m_clock(clock),
       m_rollout(std::move(rollout)),
-      m_runner(*m_rollout, clock, m_cluster.post),
+      m_runner(*m_rollout, clock, m_cluster.post, m_cluster.passwords.get()),
       m_judging(clock.makeTimer([this] {
           if (!m_rollout->state().isOver())
               observe();
@@ -74,6 +74,7 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
       m_proceeding(clock.makeTimer([this] { proceed(); })),
       m_options{.workFolder = options.workFolder,
                 .isRehearsal = options.isRehearsal,
+                .asksForPassword = options.asksForPassword,
                 .clusterFile = options.clusterFile,
                 .language = options.language}
 {
@@ -162,11 +163,7 @@ void RolloutSession::run(RunScope shown)
     GoAhead::Hands hands{.offer = [this] { return m_runner.offer(); },
                          .run = [this](const StepOffer &offer) { return m_runner.run(offer, false); },
                          .trouble = [this] { return m_runner.trouble(); },
-                         .check =
-                             [this](const std::vector<StepOffer::Command> &checks, LoginCheck::Done done) {
-                                 m_logins =
-                                     std::make_unique<LoginCheck>(m_clock, m_rollout->state(), checks, std::move(done));
-                             },
+                         .check = std::bind_front(&RolloutSession::checkLogins, this),
                          .rehearse =
                              [this](const GoAhead::Done &done) {
                                  m_cluster.rehearse(*m_rollout->state().plan, *m_rollout->state().current(),
@@ -185,6 +182,18 @@ void RolloutSession::run(RunScope shown)
     });
     publishWork();
     Q_EMIT changed();
+}
+
+void RolloutSession::checkLogins(const std::vector<StepOffer::Command> &checks, LoginCheck::Done done)
+{
+    const auto take = [this, done = std::move(done)](std::optional<RunStop> failure) {
+        for (const QString &login : failure ? failure->needPassword : QStringList())
+            m_cluster.passwords->remove(login); // a wrong one that is tried again could lock the account
+        if (failure && !m_options.asksForPassword)
+            failure->needPassword.clear();
+        done(std::move(failure));
+    };
+    m_logins = std::make_unique<LoginCheck>(m_clock, m_rollout->state(), checks, *m_cluster.passwords, take);
 }
 
 void RolloutSession::endRun(bool isLeft)
@@ -220,8 +229,8 @@ void RolloutSession::follow()
 void RolloutSession::unlock()
 {
     if (!m_isTurning && !m_unlocking)
-        m_unlocking =
-            std::make_unique<Unlocking>(m_clock, *m_rollout, *m_cluster.state()->file, [this] { Q_EMIT changed(); });
+        m_unlocking = std::make_unique<Unlocking>(m_clock, *m_rollout, *m_cluster.state()->file, *m_cluster.passwords,
+                                                  [this] { Q_EMIT changed(); });
 }
 
 bool RolloutSession::isUnlocking() const

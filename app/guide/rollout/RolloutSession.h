@@ -42,6 +42,7 @@ public:
         /// The nodes' goroutines; a dump without groups could not be read. `done` runs from the event loop.
         std::function<Job(const QStringList &nodes, std::function<void(std::map<QString, StackDump> &&)> done)>
             readStacks = {};
+        std::shared_ptr<SudoPasswords> passwords = std::make_shared<SudoPasswords>();
     };
     struct Options
     {
@@ -51,6 +52,7 @@ public:
         QString workFolder = {};                ///< see OngoingWork
         /// A rehearsal leaves nothing in `workFolder`, because the next built-in cluster has the same addresses.
         bool isRehearsal = false;
+        bool asksForPassword = false; ///< somebody is there who can type that of sudo
         // For the error `rollout.other_procedure`.
         QString clusterFile = QStringLiteral("FILE");
         Wording::Language language = Wording().language();
@@ -106,6 +108,7 @@ Q_SIGNALS:
 private:
     RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options);
     void follow();
+    void checkLogins(const std::vector<StepOffer::Command> &checks, LoginCheck::Done done);
     void proceed();
     void openWork();
     void publishWork();

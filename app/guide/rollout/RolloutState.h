@@ -102,6 +102,7 @@ struct RolloutState
     Milliseconds soak{0};
     Baseline before;
     QJsonObject figuresBefore;
+    QJsonObject lastHold; ///< its evidence, also once it is over; empty: there was none
     QDateTime startedAt;
     QDateTime endedAt;   ///< invalid: it goes on
     QDateTime calmSince; ///< Soaking: nothing was red since

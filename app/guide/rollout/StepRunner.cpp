@@ -87,7 +87,8 @@ bool asksForPassword(const QString &output)
 {
     static const QRegularExpression AsksForPassword(
         u"^sudo(-rs)?: .*((password|terminal|authentication) is required|must "
-        u"have a tty)|fe_sendauth: no password supplied|"
+        u"have a tty|incorrect (password|authentication) attempt|Authentication failed)|fe_sendauth: no password "
+        u"supplied|"
         "Permission denied \\(.*password"_s,
         QRegularExpression::MultilineOption);
     return output.contains(AsksForPassword);
@@ -103,8 +104,8 @@ bool StepOffer::needsApi() const
     return std::ranges::any_of(commands, [](const Command &each) { return !api::nodeOf(each.remote.login).isEmpty(); });
 }
 
-StepRunner::StepRunner(Rollout &rollout, Clock &clock, api::Post post, QObject *parent)
-    : QObject(parent), m_rollout(rollout), m_clock(clock), m_post(std::move(post))
+StepRunner::StepRunner(Rollout &rollout, Clock &clock, api::Post post, const SudoPasswords *passwords)
+    : m_rollout(rollout), m_clock(clock), m_post(std::move(post)), m_passwords(passwords)
 {}
 
 void StepRunner::observe(const ClusterState &cluster)
@@ -204,7 +205,8 @@ Result<void> StepRunner::startNext()
         send(next.remote);
     } else if (recorded) {
         attach(next.remote);
-        m_remote->start({}); // killing it would leave its work half done
+        // Without a limit: killing it would leave its work half done.
+        m_remote->start({}, m_passwords ? m_passwords->value(next.remote.login) : QString());
     }
     Q_EMIT changed();
     return recorded;

@@ -12,6 +12,9 @@ namespace rollcall {
 
 class RemoteRun;
 
+/// By login. They are only ever in memory, for one procedure and its way back.
+using SudoPasswords = QHash<QString, QString>;
+
 /// What a person consents to: the commands of the current step that have not succeeded yet, or else all of them again.
 struct StepOffer
 {
@@ -50,8 +53,8 @@ class StepRunner final : public QObject
     Q_OBJECT
 
 public:
-    /// Both must outlive this object.
-    StepRunner(Rollout &rollout, Clock &clock, api::Post post = {}, QObject *parent = nullptr);
+    /// `rollout`, `clock` and `passwords` must outlive this object.
+    StepRunner(Rollout &rollout, Clock &clock, api::Post post = {}, const SudoPasswords *passwords = nullptr);
 
     /// Call with each state of the watch. Picks up a command that an earlier process left running.
     void observe(const ClusterState &cluster);
@@ -96,6 +99,7 @@ private:
     Rollout &m_rollout;
     Clock &m_clock;
     api::Post m_post;
+    const SudoPasswords *m_passwords;
     std::shared_ptr<const ClusterFile> m_file;
     std::deque<StepOffer::Command> m_queue; ///< consented and not done; the first is running
     bool m_isAttended = true;

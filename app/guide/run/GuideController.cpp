@@ -10,6 +10,13 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The reason of a pause, as the journal has it.
+constexpr QLatin1StringView StepFailed("the step failed");
+
+} // namespace
+
 GuideController::GuideController(RolloutSession::Cluster cluster, Clock &clock)
     : m_cluster(std::move(cluster)), m_clock(clock)
 {}
@@ -111,6 +118,8 @@ Result<void> GuideController::act(const ProcedureAction &action)
     switch (action.kind) {
     case Pause:
         return rollout.pause(action.text);
+    case Fail:
+        return rollout.pause(StepFailed);
     case Resume:
         return rollout.resume();
     case Confirm:
@@ -146,6 +155,10 @@ Result<void> GuideController::act(const ProcedureAction &action)
         if (action.runs.value_or(state().runs.size()) == state().runs.size()) // not one that began meanwhile
             runner.abandon();
         break;
+    case Password:
+        for (const QString &login : stop() ? stop()->needPassword : QStringList())
+            m_cluster.passwords->insert(login, action.text);
+        [[fallthrough]];
     case GoOn:
         if (run)
             run->goOn();
@@ -184,6 +197,11 @@ Result<void> GuideController::rollBack(const ProcedureAction &action)
     observe();
     Q_EMIT changed();
     return {};
+}
+
+bool GuideController::hasFailedByHand() const
+{
+    return state().isPaused && state().pauseReason == StepFailed && state().current();
 }
 
 bool GuideController::canRollBack() const

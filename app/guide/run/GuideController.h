@@ -39,6 +39,8 @@ public:
     bool isHalted() const { return stop() && stop()->kind == RunStop::Kind::Halted && !state().isOver(); }
     /// Whether Rollcall does the current step, rather than the user.
     bool isRunning() const { return goAhead() && !(stop() && stop()->isPersonsTurn()); }
+    /// Whether the person has said that the current step failed, and has not gone on since.
+    bool hasFailedByHand() const;
     bool canRollBack() const;
     /// Whether this has begun the journal, rather than resumed it.
     bool isNew() const { return m_isNew; }

@@ -17,20 +17,18 @@ std::vector<StepOffer::Command> withLocks(const RolloutState &state, std::vector
     return checks;
 }
 
-GuideText reasonOf(const ParallelRun::Failure &failure)
+GuideText reasonOf(const ParallelRun::Failure &failure, bool hadPassword)
 {
-    const char *text =
-        !failure.hasRun ? QT_TRANSLATE_NOOP("Wording", "Rollcall cannot run commands on {host}: {why}")
-        : asksForPassword(failure.lastLine)
-            ? QT_TRANSLATE_NOOP("Wording", "sudo on {host} needs a password. Allow {login} to use it without one "
-                                           "(NOPASSWD), or go step by step.")
-            : QT_TRANSLATE_NOOP("Wording", "sudo does not work on {host}: {why}");
+    const char *text = !failure.hasRun ? QT_TRANSLATE_NOOP("Wording", "Rollcall cannot run commands on {host}: {why}")
+                       : asksForPassword(failure.lastLine) && !hadPassword
+                           ? QT_TRANSLATE_NOOP("Wording", "sudo on {host} needs a password for {login}.")
+                           : QT_TRANSLATE_NOOP("Wording", "sudo does not work on {host}: {why}");
     return guideText(
         text,
         {{u"host"_s, failure.command.host}, {u"login"_s, failure.command.remote.login}, {u"why"_s, failure.lastLine}});
 }
 
-std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures)
+std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures, const QStringList &withPassword)
 {
     RunStop stop{RunStop::Kind::Login,
                  {guideText(QT_TRANSLATE_NOOP("Wording", "A login failed its test, before any step was run."))}};
@@ -39,17 +37,26 @@ std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures
         if (refusal)
             stop.advice.headline = guideText(QT_TRANSLATE_NOOP("Wording", "Another run has locked a host."));
         stop.hosts << failure.command.host;
-        stop.advice.details.push_back(refusal.value_or(reasonOf(failure)));
+        stop.advice.details.push_back(
+            refusal.value_or(reasonOf(failure, withPassword.contains(failure.command.remote.login))));
+        if (failure.hasRun && asksForPassword(failure.lastLine))
+            stop.needPassword << failure.command.remote.login;
     }
+    if (stop.needPassword.size() < std::ssize(failures))
+        stop.needPassword.clear();
+    else
+        stop.advice.headline = guideText(QT_TRANSLATE_NOOP("Wording", "sudo needs a password."));
     return failures.empty() ? std::nullopt : std::optional(stop);
 }
 
 } // namespace
 
 LoginCheck::LoginCheck(Clock &clock, const RolloutState &state, const std::vector<StepOffer::Command> &checks,
-                       Done done)
-    : m_run(clock, withLocks(state, checks), std::chrono::seconds(30),
-            [done = std::move(done)](const std::vector<ParallelRun::Failure> &failures) { done(stopFor(failures)); })
+                       const SudoPasswords &passwords, Done done)
+    : m_run(clock, withLocks(state, checks), passwords, std::chrono::seconds(30),
+            [done = std::move(done), tried = passwords.keys()](const std::vector<ParallelRun::Failure> &failures) {
+                done(stopFor(failures, tried));
+            })
 {}
 
 } // namespace rollcall

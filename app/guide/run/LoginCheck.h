@@ -15,7 +15,8 @@ public:
     using Done = std::function<void(std::optional<RunStop>)>;
 
     /// `checks` is not empty.
-    LoginCheck(Clock &clock, const RolloutState &state, const std::vector<StepOffer::Command> &checks, Done done);
+    LoginCheck(Clock &clock, const RolloutState &state, const std::vector<StepOffer::Command> &checks,
+               const SudoPasswords &passwords, Done done);
 
 private:
     ParallelRun m_run;

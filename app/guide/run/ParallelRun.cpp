@@ -8,7 +8,8 @@
 
 namespace rollcall {
 
-ParallelRun::ParallelRun(Clock &clock, const std::vector<StepOffer::Command> &commands, Milliseconds limit, Done done)
+ParallelRun::ParallelRun(Clock &clock, const std::vector<StepOffer::Command> &commands, const SudoPasswords &passwords,
+                         Milliseconds limit, Done done)
     : m_done(std::move(done)), m_open(commands.size())
 {
     for (const StepOffer::Command &command : commands) {
@@ -29,7 +30,7 @@ ParallelRun::ParallelRun(Clock &clock, const std::vector<StepOffer::Command> &co
             *output = run->trouble().toUtf8();
             end(RunStatus::NotStarted, 0);
         });
-        run->start(limit);
+        run->start(limit, passwords.value(command.remote.login));
     }
 }
 

@@ -23,7 +23,8 @@ public:
     using Done = std::function<void(const std::vector<Failure> &)>;
 
     /// `commands` is not empty.
-    ParallelRun(Clock &clock, const std::vector<StepOffer::Command> &commands, Milliseconds limit, Done done);
+    ParallelRun(Clock &clock, const std::vector<StepOffer::Command> &commands, const SudoPasswords &passwords,
+                Milliseconds limit, Done done);
 
 private:
     Done m_done;

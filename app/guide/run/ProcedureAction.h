@@ -13,15 +13,17 @@ struct ProcedureAction
         Pause,
         Resume,
         Confirm,
+        Fail, ///< a step that was done by hand; it pauses
         Prove,
         Override,
         SetAside, ///< keeps users from the nodes that are on hold
         Halt,     ///< a run begins no further step
         GoOn,
-        ByHand, ///< ends a run; each step needs its own consent again
-        Leave,  ///< likewise, because the person has gone, which raises an alert
-        Quit,   ///< the program ends, so no further command of the step begins
-        GiveUp, ///< nobody will come back; frees the hosts if there is nothing to protect
+        Password, ///< for the sudo that has stopped a run, which then goes on
+        ByHand,   ///< ends a run; each step needs its own consent again
+        Leave,    ///< likewise, because the person has gone, which raises an alert
+        Quit,     ///< the program ends, so no further command of the step begins
+        GiveUp,   ///< nobody will come back; frees the hosts if there is nothing to protect
         Cancel,
         Abandon,
         Abort,
@@ -36,7 +38,7 @@ struct ProcedureAction
 
     Kind kind = Kind::Pause;
     QString gate = {};
-    QString text = {}; ///< a reason, or pasted output
+    QString text = {}; ///< a reason, a password, or pasted output
 
     // Set by GuideController::prepare(). Nothing runs that is not in here.
     std::optional<RunScope> scope = {};

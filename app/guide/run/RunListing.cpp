@@ -3,7 +3,8 @@
 #include "guide/run/RunListing.h"
 
 #include "guide/gates/GateWording.h"
-#include "guide/procedure/Script.h"
+#include "guide/plan/Stages.h"
+#include "guide/procedure/ScriptFiles.h"
 #include "guide/rollout/HostLock.h"
 
 #include <algorithm>
@@ -28,50 +29,102 @@ public:
         return (step.number > 0 ? u"%1. "_s.arg(step.number) : QString()) + step.title.in(m_language);
     }
 
-    RunListing::Section checks(const std::vector<StepOffer::Command> &commands) const
+    RunListing::Step logins(const std::vector<StepOffer::Command> &checks) const
     {
-        RunListing::Section section{say(QT_TRANSLATE_NOOP("Wording", "First, to test the logins")), {}};
-        for (const StepOffer::Command &each : commands) {
+        RunListing::Step step{say(QT_TRANSLATE_NOOP("Wording", "First, to test the logins"))};
+        for (const StepOffer::Command &each : checks) {
             const QString jump = each.remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(each.remote.jumpHost);
-            section.lines << say(QT_TRANSLATE_NOOP("Wording", "On {host} (ssh {login}):"),
-                                 {{u"host"_s, each.host}, {u"login"_s, QString(jump + each.remote.login)}})
-                          << u"$ "_s + each.remote.shell;
+            step.scripts.push_back({say(QT_TRANSLATE_NOOP("Wording", "On {host} (ssh {login}):"),
+                                        {{u"host"_s, each.host}, {u"login"_s, QString(jump + each.remote.login)}}),
+                                    each.remote.shell, u"%1 (ssh %2%3)"_s.arg(each.host, jump, each.remote.login)});
         }
-        return section;
+        return step;
     }
 
-    /// A command that several hosts run stands once, and so does a step that another node repeats.
-    RunListing::Section step(const RunScope::Step &step)
+    RunListing::Stage stage(const std::vector<StepStage> &turns, const ProcedurePlan &plan, const RunScope &scope)
     {
-        QStringList shells;
-        QMap<QString, QStringList> hosts;
-        for (const StepOffer::Command &each : step.commands) {
-            if (!hosts.contains(each.remote.shell))
-                shells << each.remote.shell;
-            hosts[each.remote.shell] << (each.remote.login == RemoteCommand::Here ? QString() : each.host);
+        const StepStage &first = turns.front();
+        RunListing::Stage stage{first.name.in(m_language)};
+        if (turns.size() > 1)
+            stage.heading = say(QT_TRANSLATE_NOOP("Wording", "{first}, then in turn {nodes}"),
+                                {{u"first"_s, stage.heading}, {u"nodes"_s, namesValue(laterNodesOf(turns))}});
+        for (std::size_t i = first.first; i < first.end; ++i) {
+            std::vector<Use> uses;
+            for (const StepStage &turn : turns) {
+                if (const RunScope::Step *step = scope.find(plan.steps[turn.first + i - first.first].id)) {
+                    for (const StepOffer::Command &command : step->commands)
+                        uses.push_back({command, turns.size() > 1 ? turn.nodes : QStringList{command.host}});
+                }
+            }
+            const ProcedureStep &step = plan.steps[i];
+            stage.steps.push_back(
+                {titleOf({step.id, i + 1, step.title, {}}), step.why.in(m_language), scriptsOf(uses)});
         }
-        RunListing::Section section{titleOf(step), {}};
-        const bool isOfOneGroup = std::ranges::all_of(hosts, [&hosts](const auto &of) { return of == hosts.first(); });
-        if (const QString all = shells.join(u'\n'); shells.size() > 1 && isOfOneGroup && step.number > 0) {
-            if (m_listed.contains(all))
-                return {section.heading,
-                        {on(hosts.first()), say(QT_TRANSLATE_NOOP("Wording", "The same commands as in step {number}."),
-                                                {{u"number"_s, qint64(m_listed[all])}})}};
-            m_listed.insert(all, step.number);
-        }
-        QStringList last;
-        for (const QString &shell : std::as_const(shells)) {
-            if (std::exchange(last, hosts[shell]) != hosts[shell])
-                section.lines << on(last);
-            section.lines += RunListing::linesOf(shell);
-        }
-        return section;
+        return stage;
     }
+
+    /// Leaves out the steps whose commands are listed already, which is usual.
+    RunListing::Stage onHold(const RunScope &scope)
+    {
+        RunListing::Stage stage{say(QT_TRANSLATE_NOOP("Wording", "Only on a hold"))};
+        for (const RunScope::Step &step : scope.onHold) {
+            std::vector<Use> uses;
+            for (const StepOffer::Command &command : step.commands)
+                uses.push_back({command, {command.host}});
+            if (!std::ranges::all_of(uses, [this](const Use &use) { return m_listed.contains(use.key()); }))
+                stage.steps.push_back({titleOf(step), {}, scriptsOf(uses)});
+        }
+        return stage;
+    }
+
+    /// Of the scripts that were listed so far, in English.
+    QStringList effects;
 
 private:
+    struct Use
+    {
+        StepOffer::Command command;
+        QStringList about; ///< the nodes
+
+        QString key() const { return command.host + u'\n' + command.remote.shell; }
+    };
+
+    std::vector<RunListing::Script> scriptsOf(const std::vector<Use> &uses)
+    {
+        std::vector<RunListing::Script> scripts;
+        std::vector<procedures::ScriptParts> shown;
+        std::vector<QStringList> hosts;
+        for (const Use &use : uses) {
+            const RemoteCommand &remote = use.command.remote;
+            const procedures::ScriptParts parts = procedures::partsOf(remote.shell);
+            const auto at =
+                std::size_t(std::ranges::find(shown, parts.rest, &procedures::ScriptParts::rest) - shown.begin());
+            if (at == shown.size()) {
+                shown.push_back(parts);
+                scripts.push_back({{}, remote.shell});
+                hosts.emplace_back();
+            } else if (parts.values != shown[at].values) {
+                QStringList own = parts.values;
+                own.removeIf([&](const QString &value) { return shown[at].values.contains(value); });
+                scripts[at].variants.push_back({say(QT_TRANSLATE_NOOP("Wording", "For {nodes}, with these values:"),
+                                                    {{u"nodes"_s, namesValue(use.about)}}),
+                                                own, remote.shell});
+            }
+            hosts[at] << (remote.login == RemoteCommand::Here ? QString() : use.command.host);
+            m_listed.insert(use.key());
+            if (!parts.effect.isEmpty() && !effects.contains(parts.effect))
+                effects << parts.effect;
+        }
+        for (std::size_t i = 0; i < scripts.size(); ++i) {
+            hosts[i].removeDuplicates();
+            scripts[i].where = on(hosts[i]);
+            scripts[i].hosts = hosts[i].join(u", "_s);
+        }
+        return scripts;
+    }
+
     QString on(QStringList hosts) const
     {
-        hosts.removeDuplicates();
         if (std::ranges::none_of(hosts, &QString::isEmpty, api::nodeOf)) {
             std::ranges::transform(hosts, hosts.begin(), api::nodeOf);
             return say(QT_TRANSLATE_NOOP("Wording", "To the API of {nodes}, with Rollcall's token:"),
@@ -84,25 +137,20 @@ private:
     }
 
     const Wording::Language &m_language;
-    QHash<QString, std::size_t> m_listed;
+    QSet<QString> m_listed;
 };
 
 } // namespace
 
 QStringList RunListing::linesOf(const QString &shell)
 {
-    QStringList lines = readableLines(shell);
+    QStringList lines = shell.split(u'\n');
     for (QString &line : lines)
         line.prepend(&line == &lines.front() ? u"$ " : u"> ");
     return lines;
 }
 
-bool RunListing::isCommand(const QString &line)
-{
-    return line.startsWith(u"$ ") || line.startsWith(u"> ");
-}
-
-RunListing RunListing::of(const RunScope &scope, const Wording::Language &language)
+RunListing RunListing::of(const ProcedurePlan &plan, const RunScope &scope, const Wording::Language &language)
 {
     Lister lister(language);
     RunListing listing;
@@ -151,19 +199,14 @@ RunListing RunListing::of(const RunScope &scope, const Wording::Language &langua
     remark(QT_TRANSLATE_NOOP("Wording", "Rollcall asks again before this step"),
            scope.until ? QStringList{lister.titleOf(*scope.until)} : QStringList());
 
-    if (!scope.checks.empty())
-        listing.commands.push_back(lister.checks(scope.checks));
-    for (const RunScope::Step &step : scope.steps) {
-        if (!step.commands.empty())
-            listing.commands.push_back(lister.step(step));
-    }
-    for (const RunScope::Step &step : scope.onHold) {
-        if (std::ranges::count(scope.steps, step.id, &RunScope::Step::id) > 0)
-            continue;
-        listing.commands.push_back(lister.step(step));
-        listing.commands.back().heading = lister.say(QT_TRANSLATE_NOOP("Wording", "Only on a hold: {step}"),
-                                                     {{u"step"_s, listing.commands.back().heading}});
-    }
+    listing.logins = lister.logins(scope.checks);
+    for (const auto &turns : foldedStagesOf(plan, scope.first, scope.until ? scope.until->number - 1 : SIZE_MAX))
+        listing.stages.push_back(lister.stage(turns, plan, scope));
+    if (RunListing::Stage held = lister.onHold(scope); !held.steps.empty())
+        listing.stages.push_back(std::move(held));
+    std::ranges::stable_partition(lister.effects, [](const QString &each) { return !each.startsWith("Changes "_L1); });
+    for (const QString &effect : std::as_const(lister.effects))
+        listing.effects << GuideText{effect}.in(language);
     return listing;
 }
 

@@ -136,6 +136,7 @@ Result<RunScope> RunScope::of(const ProcedurePlan &plan, std::size_t from, const
 {
     ScopeBuilder builder(plan, cluster, isRehearsal);
     RunScope &scope = builder.scope;
+    scope.first = from;
     for (std::size_t i = from; i < plan.steps.size() && !scope.until; ++i) {
         if (i > from && plan.steps[i].traits.has(PlanTrait::AsksAgain))
             scope.until = {plan.steps[i].id, i + 1, plan.steps[i].title, {}};

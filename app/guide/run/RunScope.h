@@ -18,6 +18,7 @@ struct RunScope
         std::vector<StepOffer::Command> commands;
     };
 
+    std::size_t first = 0;                       ///< of the plan's steps
     std::vector<StepOffer::Command> checks = {}; ///< of each login and its sudo; they come first, and change nothing
     std::vector<Step> steps = {};
     std::vector<Step> onHold = {};    ///< they keep users from a node that proves worse, and later bring them back

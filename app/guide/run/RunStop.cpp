@@ -206,7 +206,8 @@ QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
     const auto word = Words.find(stop.kind);
     // A question may be gone with the next answers, and a step by hand takes its time.
     const qint64 patience = stop.kind == StopKind::YourTurn ? 600 : 30;
-    if (word == Words.end() || (stop.isPersonsTurn() && stop.since.secsTo(rollout.cluster()->utc) < patience))
+    const bool isAsking = stop.isPersonsTurn() || !stop.needPassword.isEmpty();
+    if (word == Words.end() || (isAsking && stop.since.secsTo(rollout.cluster()->utc) < patience))
         return {};
     const ProcedurePlan &plan = *state.plan;
     QString detail = (stop.kind == StopKind::Login ? stop.advice.details.front() : stop.advice.headline).english();

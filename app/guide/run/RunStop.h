@@ -33,6 +33,7 @@ struct RunStop
     QString output = {}; ///< the end of what the failed command printed
     QString step = {};
     QDateTime since = {};
+    QStringList needPassword = {}; ///< the logins whose sudo asks for one, if that is all that is wrong
 
     bool lasts() const { return kind <= Kind::Halted; }
     /// Whether the person expects it, and does the step as without a run.

@@ -9,7 +9,8 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-Unlocking::Unlocking(Clock &clock, const Rollout &rollout, const ClusterFile &file, std::function<void()> done)
+Unlocking::Unlocking(Clock &clock, const Rollout &rollout, const ClusterFile &file, const SudoPasswords &passwords,
+                     std::function<void()> done)
     : m_rollout(rollout)
 {
     ProcedureStep step;
@@ -21,7 +22,7 @@ Unlocking::Unlocking(Clock &clock, const Rollout &rollout, const ClusterFile &fi
     std::ranges::transform(offer.commands, std::back_inserter(m_pending), &StepOffer::Command::host);
     if (offer.commands.empty())
         return;
-    m_run.emplace(clock, offer.commands, std::chrono::minutes(2),
+    m_run.emplace(clock, offer.commands, passwords, std::chrono::minutes(2),
                   [this, done = std::move(done)](const std::vector<ParallelRun::Failure> &failures) {
                       for (const ParallelRun::Failure &failure : failures)
                           m_failures.push_back(leftOn(failure.command.host, failure.lastLine));

@@ -11,7 +11,8 @@ class Unlocking final
 {
 public:
     /// `rollout` must outlive this object. `done` is called from the event loop, and only if isRunning() at first.
-    Unlocking(Clock &clock, const Rollout &rollout, const ClusterFile &file, std::function<void()> done);
+    Unlocking(Clock &clock, const Rollout &rollout, const ClusterFile &file, const SudoPasswords &passwords,
+              std::function<void()> done);
 
     bool isRunning() const { return !m_pending.isEmpty(); }
     /// For each host that is not known to be unlocked, the command that is left to run there.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/period/Outlook.h"
 
-#include "guide/plan/UpgradeData.h"
+#include "guide/plan/PatchContents.h"
 #include "guide/plan/VersionOffers.h"
 #include "health/wording/Phrases.h"
 
@@ -39,6 +39,24 @@ struct FirstEnds
 };
 
 } // namespace
+
+std::optional<OutlookLine> missingFixes(const ClusterState &state, const UpgradeData &releases, const Wording &wording)
+{
+    FirstEnds first;
+    for (const TargetStatePtr &target : state.targets)
+        first.add(*target, releases.product);
+    const Release *line = first.version ? releases.release(*first.version) : nullptr;
+    const PatchContents patches =
+        line ? PatchContents::between(releases, *first.version, line->latest) : PatchContents();
+    if (patches.securityReleases == 0)
+        return std::nullopt;
+    const QString newest = line->latest.toString();
+    return OutlookLine{.state = patches.highest >= PatchStatement::Severity::High ? State::Warning : State::Unknown,
+                       .text = Phrases(wording.language(), nullptr)
+                                   .say({QT_TRANSLATE_NOOP("Wording", "{version} is out.")}, {{"version", newest}}) +
+                               u' ' + patches.securityText(wording),
+                       .upgradeTo = newest};
+}
 
 std::vector<OutlookLine> comingUp(const ClusterState &state, const UpgradeData &releases, const PeriodStyle &style)
 {

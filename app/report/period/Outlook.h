@@ -21,5 +21,7 @@ struct OutlookLine
 
 /// The ends of support, of the first certificate and of the licence that are past or within 90 days, soonest first.
 std::vector<OutlookLine> comingUp(const ClusterState &state, const UpgradeData &releases, const PeriodStyle &style);
+/// The security fixes of later patches of the running release. Nothing: none is known, which does not make it safe.
+std::optional<OutlookLine> missingFixes(const ClusterState &state, const UpgradeData &releases, const Wording &wording);
 
 } // namespace rollcall

@@ -5,6 +5,7 @@
 #include "diagnosis/ProblemWording.h"
 #include "live/faults/Faults.h"
 #include "live/faults/WatchedDemo.h"
+#include "support/GuideMenu.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
 #include "support/ScriptedPrompts.h"
@@ -183,13 +184,15 @@ protected:
         expectPage(u"guide"_s, [&run] { return run.isVisible() && run.isEnabled(); });
         ASSERT_TRUE(run.isEnabled());
         run.click();
+        ASSERT_TRUE(approveReview(*window));
         const GuideController *session = guide.of(key);
         ASSERT_TRUE(session && !session->state().isOver());
         window->hide(); // or it would be laid out for each moment
         await(10min, [session] { return session->state().isOver() || (session->stop() && session->stop()->lasts()); });
         window->show();
         window->shell().tick();
-        ASSERT_TRUE(onPage<QLabel>(u"guideSummary"_s).text().startsWith(u"Complete")) << qPrintable(pageText());
+        ASSERT_TRUE(onPage<QLabel>(u"guideSummary"_s).text().contains(QRegularExpression(u"^(Complete|Upgraded) "_s)))
+            << qPrintable(pageText());
         EXPECT_EQ(demo.cluster.activeFaults(), QStringList());
         window->hide();
         EXPECT_TRUE(await(3min, [this] { return isWell(); })) << qPrintable(headlineOf(*live.state(key)));

@@ -92,11 +92,16 @@ public:
             [&page](const PersonsAct &act, const QString &gate) {
                 page.tick();
                 if (!act.button.isEmpty())
-                    return page.findChild<QPushButton *>(act.button)->click();
-                QAction *entry = guideEntry(page, act.kind, act.kind == ProcedureAction::Kind::Override ? gate : u""_s);
-                ASSERT_NE(entry, nullptr) << act.typed.front().toStdString();
-                entry->trigger();
-                settle();
+                    page.findChild<QPushButton *>(act.button)->click();
+                else if (QAction *entry =
+                             guideEntry(page, act.kind, act.kind == ProcedureAction::Kind::Override ? gate : u""_s))
+                    entry->trigger();
+                else
+                    FAIL() << act.typed.front().toStdString();
+                if (act.button.isEmpty())
+                    settle();
+                if (approveReview(page))
+                    settle();
             });
     }
 

@@ -66,7 +66,7 @@ public:
     WalkedTools()
     {
         link(u"bin"_s, u"stand-in"_s,
-             u"sudo runuser ssh wget nginx pg_dump pg_restore psql postgres mmctl sudoedit apt-get apt-mark "
+             u"sudo runuser ssh gpg gpgv wget nginx pg_dump pg_restore psql postgres mmctl sudoedit apt-get apt-mark "
              "dpkg dpkg-deb update-system timeout useradd pg_isready systemd-run journalctl"_s);
         link(u"bin"_s, u"systemctl"_s, u"systemctl"_s);
         link(u"bin"_s, u"docker"_s, u"docker"_s);

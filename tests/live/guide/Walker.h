@@ -263,8 +263,15 @@ private:
         if (!scope)
             return false;
         m_shown.clear();
-        for (const RunListing::Section &section : RunListing::of(scope.value(), Wording().language()).commands)
-            m_shown += section.lines;
+        for (const RunListing::Stage &stage :
+             RunListing::of(*state().plan, scope.value(), Wording().language()).stages) {
+            for (const RunListing::Step &step : stage.steps) {
+                for (const RunListing::Script &script : step.scripts) {
+                    m_shown << script.run;
+                    std::ranges::transform(script.variants, std::back_inserter(m_shown), &RunListing::Variant::run);
+                }
+            }
+        }
         m_hasFailed = false;
         m_goAhead.emplace(rollout(), m_bench.cluster.clock, scope.value(),
                           GoAhead::Hands{.offer = [this] { return offer(); },
@@ -321,7 +328,7 @@ private:
         if (offer.commands.empty() && offer.byHand.empty())
             return true;
         for (const StepOffer::Command &each : ofRun ? offer.commands : std::vector<StepOffer::Command>()) {
-            if (!m_shown.join(u'\n').contains(RunListing::linesOf(each.remote.shell).join(u'\n')))
+            if (!m_shown.contains(each.remote.shell))
                 fault(5, u"this was not shown: "_s + each.remote.shell);
         }
         if (!m_runs.contains(step.id))

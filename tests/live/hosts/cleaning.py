@@ -88,5 +88,5 @@ class Scenes:
         window.agree('Run.*', 'chat')
         window.see('^Complete at')
         self.assertEqual(self.site.hosts['node2'].run('ls /opt/mattermost | grep -c rollcall || true'), '0')
-        window.click('^New Procedure', lambda: any(window.find('^Tick what')))
+        window.click('^Done', lambda: any(window.find('^Tick what')))
         self.assertNotIn('The program set aside', window.text())

@@ -14,10 +14,14 @@ from live.hosts.proxies import PORT, User, places, report_mysql, start_haproxy, 
 from support.desktop import wait_for
 
 
+# The one script that a piece of advice shows.
+SCRIPT = r'  proxy\$ ((?s:.*?)\nROLLCALL)\n'
+
+
 class Guide:
-    def __init__(self, site, *words):
+    def __init__(self, site, *words, stdin=subprocess.PIPE):
         self.process = site.desktop.start(site.desktop.program, 'guide', site.file, *words, '--follow',
-                                          stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+                                          stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         site.callback(self.process.kill)
         self.text, self.seen, self.answers = '', 0, 0
         threading.Thread(target=self.read, daemon=True).start()
@@ -192,7 +196,27 @@ class Scenes:
         self.assertNotIn(' down;', self.site.hosts['proxy'].run('cat /etc/nginx/sites-available/mattermost'))
         self.assertEqual(self.user.failures(), [])
 
-    def say_a_wrong_yes(self):
+    def test_a_draining_that_is_cut_short_is_undone_and_then_run_whole(self):
+        self.open(start_nginx, 2)
+        proxy, config = self.site.hosts['proxy'], '/etc/nginx/sites-available/mattermost'
+        proxy.run("""touch /run/hold; cd /usr/local/bin; [ ! -e nginx ] || mv nginx nginx.real; echo '#!/bin/sh
+            while [ "$1" = -t ] && [ -e /run/hold ]; do touch /run/held; sleep 0.1; done
+            exec $(command -v nginx.real || echo /usr/sbin/nginx) "$@"' >nginx; chmod a+rx nginx""")
+        guide = Guide(self.site, 'restart', '--confirm-manual', '--journal', self.journal)
+        guide.see('Type run to')
+        guide.run()
+        wait_for(lambda: proxy.run('ls /run/held 2>/dev/null || true'), 'the change of the file')
+        self.assertEqual(proxy.run(f'cat {config}').count(' down;'), 1)
+        guide.type('cancel')
+        wait_for(lambda: '"cancelled"' in self.journal.read_text(), 'the end of the command')
+        self.assertNotIn(' down;', proxy.run(f'cat {config}'))
+
+        proxy.run('rm /run/hold')
+        guide.run()
+        guide.walk(r'\] Stop Mattermost on node1')
+        self.assertEqual(self.user.failures(), [])
+
+    def test_a_wrong_yes_behind_ip_hash_is_undone_at_once(self):
         self.open(lambda site: start_nginx(site, 'ip_hash;\n', 'add_header X-Upstream $upstream_addr always;'), 2)
         self.user.failures()  # a silent site, where the counters cannot tell
         self.set_upstream('node2', ' down')
@@ -202,41 +226,19 @@ class Scenes:
         self.assertNotIn('Type run to', guide.text)
         guide.type('yes')
         guide.see('Type run to')
-        return guide
-
-    def test_a_draining_that_is_cut_short_is_undone_and_then_run_whole(self):
-        guide = self.say_a_wrong_yes()
-        proxy, config = self.site.hosts['proxy'], '/etc/nginx/sites-available/mattermost'
-        proxy.run("""touch /run/hold; cd /usr/local/bin; echo '#!/bin/sh
-            while [ "$1" = -i ] && [ -e /run/hold ]; do sleep 0.1; done; exec /bin/sed "$@"' >sed; chmod a+rx sed""")
-        guide.see('The proxy still leads to node1')
         guide.run()
-        wait_for(lambda: proxy.run('ls /home/deploy/.rollcall-runs 2>/dev/null || true'), 'the first command')
-        user = User(self.site)
-        guide.see('own commands are withdrawn')
-        proxy.run('rm /run/hold')
-        commands = guide.see(r'stopped after command 1 of 3.*undo them now.*\n((  proxy\$ .*\n){3})')[1]
-        self.assertEqual(proxy.run(f'cat {config}').count(' down;'), 2)
-        proxy.run(commands.replace('  proxy$ ', '').replace('sudo ', 'PATH=/srv/bin:$PATH '))
-        self.assertEqual(proxy.run(f'cat {config}').count(' down;'), 1)
-
-        proxy.run(f"sed -i '/ip_hash/d' {config}")
-        self.set_upstream('node2', '')
-        guide.walk(r'\] Stop Mattermost on node1')
-        self.assertEqual(user.failures(), [])
-
-    def test_a_wrong_yes_behind_ip_hash_is_undone_at_once(self):
-        guide = self.say_a_wrong_yes()
-        guide.run()
-        commands = guide.see(r'put it back into the proxy.*\n((  proxy\$ .*\n){3})')[1]
+        script = guide.see(r'put it back into the proxy.*\n' + SCRIPT)[1]
         wait_for(lambda: 'own commands are withdrawn' in guide.text, 'the withdrawal')
         wait_for(lambda: self.check()['state'] == 'critical', 'the outage')
-        self.site.hosts['proxy'].run(commands.replace('  proxy$ ', '').replace('sudo ', 'PATH=/srv/bin:$PATH '))
+        self.site.hosts['proxy'].run(script.replace('sudo ', 'PATH=/srv/bin:$PATH '))
         wait_for(lambda: self.check()['state'] != 'critical', 'the end of the outage')
 
         guide.process.kill()
         guide.process.wait()
-        Guide(self.site, 'restart').see('was interrupted')
+        again = Guide(self.site, 'restart')
+        again.see('(?s)was interrupted.*It was left at step 1 of .*Type resume to go on')
+        again.type('chat')
+        self.assertEqual(again.process.wait(), 2)
         abort = Guide(self.site, 'abort', self.journal)
         abort.see('to undo: Put node1 back into the proxy')
         self.assertEqual(abort.process.wait(), 0)
@@ -260,8 +262,7 @@ class Scenes:
         self.assertIn('Good signature', guide.text)
         self.assertIn('its state there is MAINT', str(self.check()['findings']))
         self.site.hosts['proxy'].run('kill -USR2 $(cat /run/haproxy.pid)')
-        commands = guide.see(r'The proxy leads to node1 again.*\n((  proxy\$ .*\n){3})')[1].replace('  proxy$ ', '')
-        commands = commands.replace('sudo ', '')
+        commands = guide.see(r'The proxy leads to node1 again.*\n' + SCRIPT)[1].replace('sudo ', '')
         with self.assertRaises(AssertionError, msg='socat exits with 0 when HAProxy refuses'):
             self.site.hosts['proxy'].run(commands.replace('node1', 'node9'))
         self.site.hosts['proxy'].run(commands)

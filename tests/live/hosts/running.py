@@ -2,7 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One go-ahead for a whole procedure, with real sshd, sudo, systemd, nginx and PostgreSQL."""
 import json
+import os
+import pty
 import re
+import select
+import shlex
 import shutil
 import signal
 import subprocess
@@ -93,10 +97,10 @@ class Scenes:
         steps = {step['id']: step for step in self.events('started')[0]['plan']['steps']}
         runs = {event['run']['id']: event['run'] for event in self.events('run')}.values()
         self.assertEqual(len(runs), sum(len(step.get('commands', [])) for step in steps.values()))
-        shown = re.sub(r'\n +> +', ' ', re.sub(r"'\\\n +> '", '', guide.shown))
+        shown = {re.sub(r'^ *([$>] )?', '', line).strip() for line in guide.shown.splitlines()}
         for run in runs:
-            command = re.sub(r'\n *', ' ', steps[run['step']]['commands'][run['command']]['run'])
-            self.assertIn(f'$ {command}\n', shown)
+            lines = {line.strip() for line in steps[run['step']]['commands'][run['command']]['run'].splitlines()}
+            self.assertEqual(lines - shown, set())
         progress = guide.text[len(guide.shown):].partition('complete\n')[0].splitlines()
         self.assertEqual(len(progress), len(steps) + 3, progress)
         print(f'{len(runs)} commands, {len(self.user.results)} requests', end=' ', flush=True)
@@ -209,6 +213,32 @@ class Scenes:
         self.assertEqual([(each['event'], each['problem']['code']) for each in self.alerts],
                          [('opened', 'upgrade.stopped'), ('resolved', 'upgrade.stopped')])
 
+    def test_the_password_of_sudo_is_asked_for_once_and_is_kept_nowhere(self):
+        self.open(2)
+        password = "it's a $ecret word"
+        for name in ('node1', 'node2'):
+            self.site.hosts[name].run(f"""sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers
+                echo {shlex.quote('deploy:' + password)} | chpasswd""")
+        node = self.site.hosts['node1']
+        node.hold()
+        keyboard, terminal = pty.openpty()
+        self.site.callback(os.close, keyboard)
+        self.site.callback(os.close, terminal)
+        guide = Guide(self.site, 'restart', '--run', '--soak', '1s', '--journal', self.journal, stdin=terminal)
+        for prompt, answer in ((QUESTION, 'chat'), ('needs a password for deploy(?s:.*)Type the password', 'wrong'),
+                               ('incorrect password(?s:.*)Type the password', password)):
+            guide.see(prompt)
+            os.write(keyboard, f'{answer}\n'.encode())
+        wait_for(node.is_busy, 'the stop')
+        self.assertNotIn('ecret word', node.run('cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ 2>/dev/null || true'))
+        node.let_go()
+        self.assertEqual(self.end(guide), 0, guide.text[-3000:])
+        self.assertEqual(guide.text.count('Type the password'), 2)
+        self.assertEqual((self.locked(), self.alerts), (set(), []))
+        echoed = os.read(keyboard, 4096).decode() if select.select([keyboard], [], [], 0)[0] else ''
+        self.assertNotIn('ecret word', echoed + guide.text + self.journal.read_text())
+        self.assertEqual(node.run('grep -rl "ecret word" /home /var/log /var/lib/rollcall /tmp || true'), '')
+
     def test_an_interruption_begins_no_step_and_a_failure_is_not_retried(self):
         self.open(2)
         node = self.site.hosts['node1']
@@ -220,7 +250,7 @@ class Scenes:
         guide.process.send_signal(signal.SIGHUP)
         self.assertEqual(self.end(guide), 3)
         self.assertIn('the guide was closed halfway', self.alerts[0]['problem']['headline'])
-        resume = guide.see(r'to go on: rollcall guide \S+ (.*)')[1].split()
+        guide.see(r'to go on: rollcall guide \S+ --run --resume ')
         node.let_go()
         wait_for(lambda: not node.is_busy(), 'the end of the stop')
         self.assertEqual(node.jobs(), ['stop mattermost'])
@@ -228,7 +258,11 @@ class Scenes:
                       self.desktop.output(self.desktop.program, 'check', self.site.file))
 
         node.hold('echo Job for mattermost.service failed. >&2; exit 1')
-        guide = self.run_it(*resume)
+        guide = Guide(self.site, 'restart', '--run')  # the same command
+        guide.see('left at step 2 of .*: Stop Mattermost on node1\\nType resume to go on')
+        guide.type('resume')
+        guide.see(QUESTION)
+        guide.type('chat')
         guide.see(r'(?s)has stopped. Failed on .*\| Job for mattermost.service failed.\n +Users are served by node2.*'
                   'Done: Stop Mattermost on node1.*Type rollback.*type run to try again')
         wait_for(lambda: any('has stopped: a step failed on node1' in each['problem']['headline']

@@ -6,6 +6,7 @@
 #include "diagnosis/ProblemWording.h"
 #include "live/gossip/Namespace.h"
 #include "secrets/SecretVault.h"
+#include "support/GuideMenu.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
 #include "support/VirtualCommand.h"
@@ -231,12 +232,15 @@ TEST_P(FirstUse, ALeakLeadsToItsPluginPastAnInnocentOne)
     ASSERT_NO_FATAL_FAILURE(pressText(u"Find the Plugin…"_s));
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u": Disable github"_s));
     ASSERT_NO_FATAL_FAILURE(press("guideRun"));
+    ASSERT_TRUE(approveReview(window));
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling github did not release the goroutines."_s));
 
     ASSERT_NO_FATAL_FAILURE(press("guideRollBack"));
+    ASSERT_TRUE(approveReview(window));
     ASSERT_NO_FATAL_FAILURE(pressText(u"Test zoom…"_s));
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u": Disable zoom"_s));
     ASSERT_NO_FATAL_FAILURE(press("guideRun"));
+    ASSERT_TRUE(approveReview(window));
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling zoom released the goroutines."_s));
     for (const PluginState &plugin : state()->target(TargetId{0}).facts.plugins->value.plugins)
         EXPECT_EQ(plugin.state, plugin.id == u"zoom" ? 0 : 2) << qPrintable(plugin.id);

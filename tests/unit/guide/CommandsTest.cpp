@@ -3,6 +3,7 @@
 // What a person is shown is run here, below a folder of its own: the commands of an upgrade and their way back, and
 // those that change the proxy's configuration, judged by a real nginx.
 #include "guide/procedure/Script.h"
+#include "guide/run/ScriptExport.h"
 #include "support/CommandBench.h"
 
 #include <QJsonDocument>
@@ -321,6 +322,7 @@ TEST_F(CommandsTest, AnIntegratorIsDrainedOnItsTrafficPorts)
     const QByteArray site = "upstream plain {\nserver 10.0.0.1:8290;\nserver 10.0.0.1:8291;\n}\n"
                             "upstream secure {\nserver 10.0.0.1:8253;\nserver 10.0.0.1:8254;\n}\n";
     write(u"site.conf"_s, site);
+    program(u"nginx"_s, "cat \"$ROOT/site.conf\"\n");
     for (const QString &proxyName : {QString(), u"10.0.0.1:8290"_s}) {
         m_file.nodes[0].proxyName = proxyName;
         const ProcedurePlan restart = ProcedureBook::builtIn(m_file.product).value().plan(m_file, m_request).value();
@@ -359,7 +361,7 @@ TEST_F(CommandsTest, ANewServerIsInstalledAsTheOthersAre)
 {
     install();
     run(u"mkdir -p old/mattermost && cp -a 'opt/matter most/.' old/mattermost && rm old/mattermost/data && "
-        "tar -C old -czf down/mattermost-10.11.2-linux-amd64.tar.gz mattermost"_s);
+        "tar -C old -czf mirror/mattermost-10.11.2-linux-amd64.tar.gz mattermost"_s);
     program(u"ssh"_s, "shift\ncd \"$HOME\" && exec sh -c \"$*\"\n");
     program(u"useradd"_s, "");
     m_request.procedure = u"add-node"_s;
@@ -377,7 +379,7 @@ TEST_F(CommandsTest, ANewServerIsInstalledAsTheOthersAre)
     }
     QString output;
     for (const ProcedureCommand &command : add.step(u"app2.install-node"_s)->commands) {
-        if (!command.run.contains(u"wget ") && !command.run.contains(u"/etc/systemd/"))
+        if (!command.run.contains(u"gpgv ") && !command.run.contains(u"/etc/systemd/"))
             output += run(command.run);
     }
     EXPECT_TRUE(judgeProof(ProofKind::InstalledVersion, output, u"10.11.2"_s, {}).isGood) << output.toStdString();
@@ -432,9 +434,43 @@ TEST_F(ProxyCommandsTest, DrainMarksOneServerAsDownAndBackAgain)
     EXPECT_TRUE(content(u"services"_s).startsWith("systemctl reload nginx\n"));
 }
 
+TEST_F(ProxyCommandsTest, AFileThatNginxRefusesIsPutBack)
+{
+    const QByteArray broken = m_site + "no_such_directive;\n";
+    write(u"site.conf"_s, broken);
+    m_mayFail = true;
+    run(plan().step(u"app1.drain"_s)->commands, u"proxy"_s);
+    EXPECT_EQ(content(u"site.conf"_s), broken);
+    EXPECT_EQ(content(u"services"_s), "MISSING") << "nothing was reloaded";
+}
+
+TEST_F(ProxyCommandsTest, TheExportedScriptsUpgradeANodeAndTakeItBack)
+{
+    packRelease();
+    install();
+    const QMap<QString, QByteArray> before = installation();
+    m_request.values.insert(u"sha256"_s, run(u"sha256sum < mirror/*.tar.gz"_s).left(64));
+    const ProcedurePlan upgrade = plan();
+    ASSERT_TRUE(exportScripts(upgrade, path(u"out"_s)));
+    EXPECT_FALSE(exportScripts(upgrade, path(u"out"_s))) << "two plans are never mixed";
+    const auto runFirst = [this](const QString &pattern) { run(u"set -- out/%1.sh; sh \"$1\""_s.arg(pattern)); };
+    for (const QString &step : {u"prepare"_s, u"drain"_s, u"stop"_s, u"replace"_s, u"start"_s})
+        runFirst(u"*-"_s + step);
+    EXPECT_EQ(content(u"opt/matter most/bin/mattermost"_s), server("10.12.0"));
+    EXPECT_EQ(content(u"site.conf"_s), site("10.0.0.1:8065;", "10.0.0.1:8065 down;"));
+    for (const QString &step : {u"start"_s, u"replace"_s, u"stop"_s, u"drain"_s, u"prepare"_s})
+        runFirst(u"undo/*-"_s + step);
+    EXPECT_EQ(tree(u"opt/matter most"_s), before);
+    EXPECT_EQ(content(u"site.conf"_s), m_site);
+    for (const QString &name : tree(u"out"_s).keys())
+        EXPECT_TRUE(name == u"README" || content(u"out/README"_s).contains(u": %1\n"_s.arg(name).toUtf8()))
+            << qPrintable(name);
+}
+
 TEST_F(ProxyCommandsTest, ANameIsMatchedAsAWhole)
 {
     write(u"site.conf"_s, "    server app3.example.com:8065;\n    server app3-example.com:8065;\n");
+    program(u"nginx"_s, "cat \"$ROOT/site.conf\"\n");
     const ProcedurePlan upgrade = plan();
     run(upgrade.step(u"app3.drain"_s)->commands.front().run);
     EXPECT_EQ(content(u"site.conf"_s), "    server app3.example.com:8065 down;\n    server app3-example.com:8065;\n");

@@ -118,9 +118,13 @@ TEST_F(GitLabSteps, ARollingUpgradeRestartsAllButTheStorageServices)
         ASSERT_TRUE(QDir(services.path()).mkdir(name));
     const QString line = QString::fromStdString(command(to(u"16.11.10"_s, u"upgrade"_s), u"app3.roll-storage"_s));
     QProcess shell;
-    shell.start(u"sh"_s, {u"-c"_s, line.section(u"reconfigure && "_s, -1)
-                                       .replace(u"/opt/gitlab/service"_s, services.path())
-                                       .replace(u"sudo gitlab-ctl"_s, u"echo"_s)});
+    shell.start(
+        u"sh"_s,
+        {u"-c"_s, QString(line)
+                      .remove(u"sudo "_s)
+                      .remove(QRegularExpression(u"\n(touch .*|install_package|gitlab-ctl reconfigure)(?=\n)"_s))
+                      .replace(u"/opt/gitlab/service"_s, services.path())
+                      .replace(u"gitlab-ctl"_s, u"echo"_s)});
     ASSERT_TRUE(shell.waitForFinished());
     EXPECT_EQ(shell.readAll().toStdString(), "restart consul\nrestart logrotate\nUpgraded to 16.11.10.\n");
 }

@@ -165,7 +165,7 @@ TEST_F(GoAheadTest, OnAQuietSiteWithoutMetricsItSaysFirstAndLastWhatWentUnchecke
     for (SimulatedCluster::SimulatedNode &node : bench.cluster.nodes)
         node.hasMetrics = false;
     start();
-    const RunListing listing = RunListing::of(scope, Wording().language());
+    const RunListing listing = RunListing::of(*state().plan, scope, Wording().language());
     EXPECT_THAT(listing.questions,
                 Contains(u"It cannot be seen where the proxy leads. Does it send users to app1, app2 and app3?"_s));
     EXPECT_THAT(listing.remarks.at(0).lines, Contains(u"No more requests from users"_s));
@@ -202,7 +202,7 @@ TEST_F(GoAheadTest, TasksThatFallDueInBetweenAreListedBeforehand)
     ProcedurePlan plan = bench.plan(u"upgrade"_s);
     rememberTasks(plan.request, {{.id = PlanTask::OpenTransactions, .since = {}, .title = {}, .action = {}}});
     const RunListing listing =
-        RunListing::of(RunScope::of(plan, 0, *bench.cluster.last, false).value(), Wording().language());
+        RunListing::of(plan, RunScope::of(plan, 0, *bench.cluster.last, false).value(), Wording().language());
     EXPECT_TRUE(listing.remarks.back().heading.startsWith(u"The run does not wait for these tasks"));
     EXPECT_TRUE(listing.remarks.back().lines.front().contains(u"let open transactions and dumps finish"));
 }

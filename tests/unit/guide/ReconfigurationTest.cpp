@@ -81,6 +81,20 @@ TEST_F(Reconfiguration, ARestartGoesOneNodeAtATimeAndRaisesNoAlarm)
     EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Completed);
 }
 
+TEST_F(Reconfiguration, NoHealthyNodeIsTakenOutDuringACriticalProblemWithoutAWarning)
+{
+    bench.cluster.node(u"app2"_s).isRunning = false;
+    for (int i = 0; i < 6; ++i)
+        bench.cluster.sweep();
+    const auto isBadTime = [this](const ProcedureRequest &choices) {
+        return findReason(prepared(choices).plan, PlanReason::Kind::NotNow) != nullptr;
+    };
+    EXPECT_TRUE(isBadTime({.procedure = u"restart"_s}));
+    EXPECT_TRUE(isBadTime({.procedure = u"restart"_s, .strategy = u"one"_s, .node = u"app1"_s}));
+    EXPECT_FALSE(isBadTime({.procedure = u"restart"_s, .strategy = u"one"_s, .node = u"app2"_s}));
+    EXPECT_FALSE(isBadTime({.procedure = u"start"_s, .node = u"app2"_s}));
+}
+
 TEST_F(Reconfiguration, AnAddressIsEditedOnEachNode)
 {
     for (const QString &key : {u"ClusterSettings.AdvertiseAddress"_s, u"ServiceSettings"_s}) {
@@ -152,7 +166,7 @@ TEST_F(Reconfiguration, WhatIsMeantToDifferIsKeptAndHoldsNothingUp)
     const Preparation made = repair(u"app2"_s);
     EXPECT_THAT(announced(made), HasSubstr("They differ in SqlSettings.MaxOpenConns."));
     EXPECT_THAT(made.steps->value().step(u"app2.stage-config"_s)->commands.back().run.toStdString(),
-                testing::ContainsRegex("except .*LogSettings.FileLocation"));
+                testing::ContainsRegex("takes='except'.*LogSettings.FileLocation"));
     EXPECT_FALSE(evaluateGate(same, *bench.cluster.sweep(), {}).holds());
     reportPools({u"300"_s, u"300"_s, u"300"_s});
     EXPECT_TRUE(evaluateGate(same, *bench.cluster.sweep(), {}).holds());

@@ -102,9 +102,9 @@ TEST(Safety, TheLastNodeGoesBackIntoTheProxyAndMustBeDrainedAgain)
 TEST(Safety, ADrainingThatDoubtCutsShortIsUndone)
 {
     RolloutBench bench(3);
-    bench.start(bench.plan(u"upgrade"_s));
-    ASSERT_TRUE(bench.reach(u"app1.drain"_s));
-    CommandRun run{.id = QString(32, u'a'), .step = u"app1.drain"_s, .login = u"mm@proxy"_s};
+    bench.start(bench.plan(u"upgrade"_s, u"all-but-one"_s));
+    ASSERT_TRUE(bench.reach(u"others.drain"_s));
+    CommandRun run{.id = QString(32, u'a'), .step = u"others.drain"_s, .login = u"mm@proxy"_s};
     ASSERT_TRUE(bench.rollout->recordRun(run));
     run.status = RunStatus::Exited;
     ASSERT_TRUE(bench.rollout->recordRun(run));

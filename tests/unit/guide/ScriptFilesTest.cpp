@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/ScriptFiles.h"
 
+#include "cluster/Operations.h"
 #include "guide/procedure/BookFiles.h"
 #include "guide/procedure/Script.h"
 #include "support/CommandBench.h"
@@ -35,6 +36,45 @@ TEST(ScriptFiles, EachCanBeReadByAPerson)
         ++scripts;
     }
     EXPECT_GT(scripts, 40);
+}
+
+TEST(ScriptFiles, OnlyAPlainCommandStandsInAProcedure)
+{
+    static const QRegularExpression Run(uR"re("run": "((?:[^"\\]|\\.)*)")re"_s);
+    QStringList commands;
+    for (QDirIterator each(bookFolder(), {u"*.json"_s}, QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
+        QFile file(each.next());
+        ASSERT_TRUE(file.open(QFile::ReadOnly));
+        for (const QRegularExpressionMatch &match : Run.globalMatch(QString::fromUtf8(file.readAll())))
+            commands << match.captured(1);
+    }
+    for (const std::vector<Operations> *all : {&Operations::services(), &Operations::proxies()}) {
+        for (const Operations &each : *all) {
+            for (const auto &[name, lines] : each.changing)
+                std::ranges::transform(lines, std::back_inserter(commands), &Operations::Line::run);
+        }
+    }
+    EXPECT_GT(commands.size(), 50);
+    for (QString command : std::as_const(commands)) {
+        command.remove(QRegularExpression(u"'[^']*'"_s));
+        // An editor needs the terminal, which a script does not have.
+        EXPECT_TRUE(command.count(QRegularExpression(uR"( (&&|\|\|?) |; |\$\()"_s)) <= 1 ||
+                    command.contains(u"sudoedit "))
+            << qPrintable(command);
+    }
+}
+
+TEST(ScriptFiles, ALongValueGoesOnInTheNextLines)
+{
+    const CommandBench bench;
+    const QString folder = bench.path(u"it's a long name "_s.repeated(8) + u"x"_s.repeated(100));
+    const QString command =
+        scriptCommand(u"mattermost/backup/begin.sh"_s, [&folder](const QString &) { return folder; });
+    for (const QString &line : command.split(u'\n'))
+        EXPECT_LT(line.size(), 100) << qPrintable(line);
+    bench.run(command);
+    EXPECT_TRUE(QFile::exists(folder + u".part"_s));
+    EXPECT_FALSE(procedures::partsOf(command).rest.contains(u"xxx"));
 }
 
 TEST(ScriptFiles, AValueStaysText)

@@ -148,7 +148,7 @@ TEST(Site, AProjectOfAnotherNameIsOfferedAsTheCorrection)
 TEST(Site, SaysWhereSudoWillNotDo)
 {
     const Planned password(u"10.11.2"_s, u"10.11.3"_s, Tarball + u"Site.sudo=refused"_s);
-    EXPECT_THAT(password.said(PlanReason::Kind::NoRoot), HasSubstr("NOPASSWD"));
+    EXPECT_THAT(password.said(PlanReason::Kind::NoRoot), HasSubstr("A run asks for it once"));
     EXPECT_EQ(password.made.plan.decision, Plan::Decision::Warn);
     const Planned rootless(u"10.11.2"_s, u"10.11.3"_s, u"Site.engine=[name=seccomp,profile=builtin name=rootless]"_s,
                            InstallSettings{.composeFiles = {u"/srv/chat/a.yml"_s}});

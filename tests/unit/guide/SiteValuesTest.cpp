@@ -147,11 +147,11 @@ TEST(Script, TitlesAreShownButNotCopied)
     const std::vector<ProcedureCommand> commands{
         {u"a"_s, u"one"_s, {u"First."_s}}, {u"a"_s, u"two"_s}, {u"a"_s, word + u" && four"_s, {u"Second."_s}}};
     const HostScript script = scriptsOf(commands).at(0);
-    EXPECT_EQ(script.run, u"one &&\ntwo &&\n%1 &&\nfour"_s.arg(word));
+    EXPECT_EQ(script.run, u"one &&\ntwo &&\n%1 && four"_s.arg(word));
     ASSERT_EQ(script.parts.size(), 2U);
     EXPECT_EQ(script.parts[0].run, u"one &&\ntwo"_s);
     EXPECT_EQ(script.parts[1].title.text, u"Second."_s);
-    EXPECT_EQ(commandLines(commands).join(u'|'), u"# First.|a$ one|a$ two|# Second.|a$ %1 &&|   four"_s.arg(word));
+    EXPECT_EQ(commandLines(commands).join(u'|'), u"# First.|a$ one|a$ two|# Second.|a$ %1 && four"_s.arg(word));
 }
 
 TEST(Script, StopsAtTheFirstFailureAndKeepsQuotedText)

@@ -278,7 +278,7 @@ TEST_F(GuidePageTest, AWholeRestartIsRehearsedByButtonsToItsReport)
         cluster.perform(); // what the built-in cluster would do
     }
     ASSERT_EQ(cluster.session().state().phase, RolloutPhase::Completed);
-    EXPECT_TRUE(summary().contains(u"Every condition held"_s)) << summary().toStdString();
+    EXPECT_TRUE(summary().contains(QRegularExpression(u"^Complete at [^.]*\\.$"_s))) << summary().toStdString();
     for (const auto &[name, beginning] :
          {std::pair(u"report.html"_s, u"<!DOCTYPE html>"_s), {u"report.json"_s, u"{"_s}}) {
         const QString path = scratch.filePath(name);
@@ -318,6 +318,8 @@ TEST_F(GuidePageTest, ThePrimaryButtonStaysInSightAndInPlace)
     EXPECT_EQ(places.size(), 1U);
     EXPECT_EQ(window().size(), QSize(1280, 800));
     settle();
+    EXPECT_TRUE(shows(u"test requests failed"_s));
+    click(u"fold:rest"_s);
     EXPECT_TRUE(shows(u"What users experienced"_s));
 }
 

@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "GuidePageFixture.h"
-#include "guide/run/RunListing.h"
 #include "ui/parts/ButtonRole.h"
+#include "ui/parts/CodeBlock.h"
 
 #include <QCheckBox>
-#include <QDialogButtonBox>
+#include <QClipboard>
 #include <QLineEdit>
+#include <QListWidget>
+#include <gmock/gmock.h>
 
 namespace rollcall::test {
 namespace {
@@ -22,10 +24,30 @@ protected:
         cluster.addUsers();
     }
 
+    void review(const QString &procedure)
+    {
+        Q_EMIT open().wanted({.page = u"guide"_s, .search = procedure});
+        click(u"guideRun"_s);
+    }
+
     void runRestart()
     {
-        Q_EMIT open().wanted({.page = u"guide"_s, .search = u"restart"_s});
-        click(u"guideRun"_s);
+        review(u"restart"_s);
+        ASSERT_TRUE(approveReview(window()));
+        settle();
+    }
+
+    /// What the review shows in the fixed font, when each of its steps is chosen in turn.
+    QStringList reviewedLines()
+    {
+        QStringList lines;
+        auto *list = find<QListWidget>(u"reviewSteps"_s);
+        for (int row = 0; row < list->count(); ++row) {
+            list->setCurrentRow(row);
+            for (const CodeBlock *block : openReview(window())->findChildren<CodeBlock *>())
+                lines += block->code().split(u'\n');
+        }
+        return lines;
     }
     QList<QPoint> places()
     {
@@ -37,37 +59,88 @@ protected:
     }
 };
 
-TEST_F(GuideRunTest, OneDialogShowsTheCommandsAndTheRestGoesByItself)
+TEST_F(GuideRunTest, OnePageShowsTheScriptsAndTheRestGoesByItself)
 {
-    runRestart();
-    ASSERT_EQ(prompts.confirmations.size(), 1U);
-    EXPECT_EQ(prompts.confirmations.front().typed, u"production"_s);
+    review(u"restart"_s);
+    ASSERT_TRUE(openReview(window()));
+    EXPECT_EQ(openReview(window())->review().question.typed, u"production"_s);
+    const QStringList shown = reviewedLines();
+    EXPECT_EQ(shown.count(u"sudo systemctl stop mattermost"_s), 1) << "it is said once for all nodes";
+    approveReview(window());
     for (const ProcedureStep &step : cluster.session().state().plan->steps) {
-        for (const ProcedureCommand &command : step.commands)
-            EXPECT_TRUE(prompts.questions.front().contains(RunListing::linesOf(command.run).join(u'\n')))
-                << qPrintable(command.run);
+        for (const ProcedureCommand &command : step.commands) {
+            for (const QString &line : command.run.split(u'\n'))
+                EXPECT_TRUE(shown.contains(line)) << qPrintable(line);
+        }
     }
+    cluster.letRun(u"app2.stop"_s);
+    settle();
+    ASSERT_TRUE(find<QWidget>(u"guideMap"_s));
+    EXPECT_TRUE(find<QWidget>(u"guideMap"_s)->isVisible());
     cluster.letRun();
     EXPECT_EQ(cluster.session().state().phase, RolloutPhase::Completed);
-    EXPECT_EQ(prompts.confirmations.size(), 1U);
+    EXPECT_TRUE(prompts.confirmations.empty());
+    EXPECT_FALSE(find<QWidget>(u"guideMap"_s));
+    click(u"guideCopy"_s);
+    EXPECT_THAT(QApplication::clipboard()->text().toStdString(),
+                testing::ContainsRegex(
+                    "^production: Restart.*Complete at.*from start to end.*- 0 of [0-9]+ test requests failed"));
     click(u"guideClose"_s);
     EXPECT_TRUE(shows(u"what its steps last took here"_s));
 }
 
 TEST_F(GuideRunTest, ItsButtonNeedsTheNameAndEveryAnswer)
 {
-    prompts.confirms = false;
     open();
     click(u"guideRun"_s);
-    DialogPrompts().confirm(window().currentPage(), prompts.confirmations.at(0), [] {});
-    const auto *dialog = find<QWidget>(u"confirmation"_s);
-    const QList<QAbstractButton *> buttons = dialog->findChild<QDialogButtonBox *>()->buttons();
-    const QAbstractButton *run = *std::ranges::find(buttons, u"&Run"_s, &QAbstractButton::text);
-    dialog->findChild<QLineEdit *>()->setText(u"production"_s);
+    const auto *run = find<QPushButton>(u"reviewRun"_s);
+    find<QLineEdit>(u"reviewName"_s)->setText(u"production"_s);
     EXPECT_FALSE(run->isEnabled());
-    dialog->findChild<QCheckBox *>()->click();
+    openReview(window())->findChild<QCheckBox *>()->click();
     EXPECT_TRUE(run->isEnabled());
-    delete dialog;
+    find<QLineEdit>(u"reviewName"_s)->setText(u"yes"_s);
+    EXPECT_FALSE(run->isEnabled());
+    EXPECT_TRUE(shows(u"Replaces the program, and keeps the old one."_s));
+    EXPECT_TRUE(shows(u"Deletes its own download."_s));
+
+    prompts.filesToSave = {scratch.filePath(u"scripts"_s)};
+    click(u"reviewExport"_s);
+    EXPECT_TRUE(QFile::exists(scratch.filePath(u"scripts/README"_s)));
+    click(u"reviewBack"_s);
+    EXPECT_FALSE(openReview(window()));
+    EXPECT_FALSE(cluster.guide->of(cluster.key));
+}
+
+TEST_F(GuideRunTest, TheReviewOfAPatchIsShort)
+{
+    review(u"upgrade 10.11.3"_s);
+    QStringList texts;
+    for (const QLabel *label : openReview(window())->findChildren<QLabel *>())
+        texts << (label->isVisible() ? label->text() : QString());
+    for (const QAbstractButton *button : openReview(window())->findChildren<QAbstractButton *>())
+        texts << (button->isVisible() ? button->text() : QString());
+    const auto *list = find<QListWidget>(u"reviewSteps"_s);
+    for (int row = 0; row < list->count(); ++row)
+        texts << list->item(row)->text();
+    const QString all = texts.join(u' ');
+    EXPECT_LE(all.count(QRegularExpression(uR"((?<!\S)\pL)"_s)), 200) << qPrintable(all);
+}
+
+TEST_F(GuideRunTest, AStepThatFailedByHandPausesAndShowsTheWaysOn)
+{
+    cluster.start();
+    cluster.runTo(u"app1.stop"_s);
+    cluster.sweep();
+    open();
+    EXPECT_TRUE(find<QWidget>(u"guideStepper"_s)->isVisible());
+    click(u"guideFailed"_s);
+    EXPECT_EQ(summary(), u"This step has failed: Stop Mattermost on app1"_s);
+    for (const QString &text : {u"Two ways on"_s, u"What has changed so far"_s})
+        EXPECT_TRUE(shows(text)) << qPrintable(text);
+    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Try Again"_s);
+    click(u"guidePrimary"_s);
+    EXPECT_FALSE(cluster.session().state().isPaused);
+    EXPECT_EQ(cluster.step(), u"app1.stop"_s);
 }
 
 TEST_F(GuideRunTest, AStopShowsTwoWaysOnAndMovesNoButton)
@@ -98,13 +171,14 @@ TEST_F(GuideRunTest, RollingBackAsksOnceMoreWithoutTheName)
 {
     runRestart();
     cluster.letRun(u"app2.start-again"_s);
-    prompts.confirms = false;
     click(u"guideRollBack"_s);
+    EXPECT_TRUE(cluster.session().isHalted());
+    click(u"reviewBack"_s);
     EXPECT_EQ(cluster.session().stop(), nullptr) << "a refusal lets it go on";
-    prompts.confirms = true;
     click(u"guideRollBack"_s);
-    EXPECT_EQ(prompts.confirmations.back().typed, QString());
-    EXPECT_TRUE(prompts.questions.back().contains(u"$ sudo systemctl start"_s));
+    EXPECT_EQ(openReview(window())->review().question.typed, QString());
+    EXPECT_THAT(reviewedLines(), testing::Contains(u"sudo systemctl start --no-block mattermost"_s));
+    approveReview(window());
     cluster.letRun();
     EXPECT_TRUE(cluster.session().state().plan->isRollback());
     EXPECT_EQ(cluster.session().state().phase, RolloutPhase::Completed);

@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Deletes the items with these names. It makes the list anew, takes all paths from there, and
 # deletes nothing if one of the items is needed. It can be run again.
+# Effect: Deletes the chosen items for good.
 set -eu
 items='{keptItems}'
 expected='{chosenHere}'

@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Sets the named values in the file, and leaves all others as they are.
 # It can be run again.
+# Effect: Replaces the configuration file. A copy of the old one stays.
 config_file='{configFile}'
 values='{valuesToSet}'
 set -eu

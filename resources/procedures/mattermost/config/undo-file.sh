@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Undoes this change of settings in the file, and keeps a numbered copy of it.
 # It can be run again.
+# Effect: Replaces the configuration file. A copy of the old one stays.
 config_file='{configFile}'
 before='{configBefore}'
 set -eu

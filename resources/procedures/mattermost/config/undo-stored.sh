@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Undoes this change of settings in the database. The replaced row stays.
 # It can be run again.
+# Effect: Replaces the active configuration in the database. The old one stays.
 set -eu
 . ./work.sh
 . ./undo-settings.sh

@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Deletes any earlier copy, which may be stale, and notes what the old server holds.
 # It can be run again, and does nothing after the switch.
+# Effect: Deletes any copy of the database that an earlier attempt has left.
 set -eu
 # shellcheck source=copy.host.sh
 . './copy.{databaseIn}.sh'

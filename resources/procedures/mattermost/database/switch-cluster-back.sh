@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Gives the old server its port back, and starts it. It can be run again.
 # The copy is deleted only if it was never switched to.
+# Effect: Goes back to the old database, and deletes the copy if it was never used.
 set -eu
 . ./copy.host.sh
 . ./keep.sh

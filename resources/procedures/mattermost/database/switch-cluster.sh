@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Gives the new server the port of the old one, unless that has run since the copy.
 # It can be run again.
+# Effect: Replaces the database, and keeps what it replaces.
 database='{dbName}'
 old_folder='{dbFolder}'
 programs='{pgPrograms}'

@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Points Compose at the old image and its data again, and starts it. It can be run again.
 # The copy is deleted only if it was never switched to.
+# Effect: Goes back to the old database, and deletes the copy if it was never used.
 old_folder='{dbFolder}'
 set -eu
 . ./copy.compose.sh

@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Points Compose at the new image and the copy, unless anything was written since the count.
 # It can be run again.
+# Effect: Replaces the database, and keeps what it replaces.
 database='{dbName}'
 old_folder='{dbFolder}'
 tag='{dbTag}'

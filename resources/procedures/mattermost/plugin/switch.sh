@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Turns one plugin on or off in the file, and leaves all other settings as they are.
 # It can be run again.
+# Effect: Changes the plugin's state in the configuration file.
 config_file='{configFile}'
 plugin='{plugin}'
 enable='{pluginEnabled}'

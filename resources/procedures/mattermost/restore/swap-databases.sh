@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Renames two databases in one transaction. It can be run again.
+# Effect: Replaces the database, and keeps what it replaces.
 database='{dbName}'
 incoming='{incoming}'
 outgoing='{outgoing}'

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Moves the restored files aside, and the earlier ones back. It only renames, and can be run again.
+# Effect: Replaces the uploads, plugins and settings, and keeps what it replaces.
 stamp='{stamp}'
 set -eu
 . ./folders.sh

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Moves the current files aside, and the restored ones in. It only renames, and can be run again.
+# Effect: Replaces the uploads, plugins and settings, and keeps what it replaces.
 set -eu
 . ./keep.sh
 . ./folders.sh

@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Deletes the download, and the unpacked program unless the old one lies beside it.
 # It can be run again.
+# Effect: Deletes its own download.
 folder='{downloadFolder}'
 stage='{stage}'
 set -eu

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Installs this version of the package, which starts the server, and holds it. It can be run again.
+# Effect: Replaces Mattermost's package.
 version='{version}'
 install='{installPath}'
 user='{user}'

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Sets the tag for the next start, and has Compose read it back. It can be run again.
+# Effect: Changes the image's tag in the variables of Compose.
 service='{service}'
 tag='{tag}'
 set -eu

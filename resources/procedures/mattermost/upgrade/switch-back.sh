@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Moves the new program out, and the old one back. It only renames, and can be run again.
+# Effect: Replaces the program with the old one.
 set -eu
 . ./program.sh
 if [ -d "$stage/old" ]; then

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Moves the old program aside, and the new one in. It only renames, and can be run again.
+# Effect: Replaces the program, and keeps the old one.
 set -eu
 . ./fail.sh
 . ./program.sh

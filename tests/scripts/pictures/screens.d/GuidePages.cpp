@@ -235,8 +235,8 @@ void runs(const MakeStage &make)
     guide.cluster.isBuiltIn = true;
     guide.show();
     guide.press(u"guideRun"_s);
-    guide.stage().takeDialog(u"guide-go-ahead"_s);
-    delete guide.window->findChild<QDialog *>(u"confirmation"_s);
+    guide.take(u"guide-review"_s);
+    guide.press(u"reviewBack"_s);
     guide.cluster.addUsers();
     guide.cluster.start();
     guide.cluster.giveGoAhead();

@@ -1,0 +1,6 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+service='{service}'
+. ./compose.sh
+inside() { compose exec -T "$service" "$@"; }

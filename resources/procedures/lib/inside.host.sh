@@ -1,0 +1,4 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+inside() { "$@"; }
