@@ -18900,10 +18900,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>{nodes} stoppen. Konfiguration und Datenbank bleiben unverändert.</translation>
     </message>
     <message>
-        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
-        <translation>Beim Wechsel wird nur umbenannt. Das alte Programm bleibt in {stage}. Konfiguration, Daten, Logs und Plugins werden nicht angetastet.</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>Das ist erst erledigt, wenn Rollcall den Server gesund und wie geplant gesehen hat.</translation>
     </message>
@@ -21883,6 +21879,26 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
         <translation>Ersetzt Uploads, Plugins und Einstellungen und behält die bisherigen.</translation>
+    </message>
+    <message>
+        <source>Applies any migrations to the database.</source>
+        <translation>Wendet etwaige Migrationen auf die Datenbank an.</translation>
+    </message>
+    <message>
+        <source>Blocks logins to the database meanwhile.</source>
+        <translation>Sperrt währenddessen Anmeldungen an der Datenbank.</translation>
+    </message>
+    <message>
+        <source>Blocks the start of the service meanwhile.</source>
+        <translation>Verhindert währenddessen den Start des Dienstes.</translation>
+    </message>
+    <message>
+        <source>Stops the old primary, and marks it as a standby.</source>
+        <translation>Stoppt den alten Primärserver und markiert ihn als Standby.</translation>
+    </message>
+    <message>
+        <source>Systemd cannot start the service meanwhile. The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>Systemd kann den Dienst währenddessen nicht starten. Beim Wechsel wird nur umbenannt. Das alte Programm bleibt in {stage}. Konfiguration, Daten, Logs und Plugins werden nicht angetastet.</translation>
     </message>
 </context>
 <context>
@@ -24939,6 +24955,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>&amp;Done</source>
         <translation>&amp;Fertig</translation>
+    </message>
+    <message>
+        <source>The plan has changed since its review began.</source>
+        <translation>Der Plan hat sich seit Beginn der Prüfung geändert.</translation>
     </message>
 </context>
 <context>

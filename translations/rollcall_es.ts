@@ -18900,10 +18900,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>Detener {nodes}. La configuración y la base de datos no cambian.</translation>
     </message>
     <message>
-        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
-        <translation>El cambio solo renombra. El programa anterior se guarda en {stage}. La configuración, los datos, los registros y los plugins no se tocan.</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>Solo termina cuando Rollcall lo ha visto sano y según lo previsto.</translation>
     </message>
@@ -21883,6 +21879,26 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
         <translation>Sustituye los archivos subidos, los plugins y los ajustes, y conserva los anteriores.</translation>
+    </message>
+    <message>
+        <source>Applies any migrations to the database.</source>
+        <translation>Aplica a la base de datos las migraciones que haya.</translation>
+    </message>
+    <message>
+        <source>Blocks logins to the database meanwhile.</source>
+        <translation>Impide mientras tanto iniciar sesión en la base de datos.</translation>
+    </message>
+    <message>
+        <source>Blocks the start of the service meanwhile.</source>
+        <translation>Impide mientras tanto que el servicio arranque.</translation>
+    </message>
+    <message>
+        <source>Stops the old primary, and marks it as a standby.</source>
+        <translation>Detiene el antiguo servidor primario y lo marca como servidor en espera.</translation>
+    </message>
+    <message>
+        <source>Systemd cannot start the service meanwhile. The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>Mientras tanto, systemd no puede arrancar el servicio. El cambio solo renombra. El programa anterior se guarda en {stage}. La configuración, los datos, los registros y los plugins no se tocan.</translation>
     </message>
 </context>
 <context>
@@ -24939,6 +24955,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>&amp;Done</source>
         <translation>&amp;Listo</translation>
+    </message>
+    <message>
+        <source>The plan has changed since its review began.</source>
+        <translation>El plan ha cambiado desde que empezó su revisión.</translation>
     </message>
 </context>
 <context>

@@ -3286,7 +3286,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>This step has failed: %1</source>
-        <translation>Cette étape a échoué : %1</translation>
+        <translation>Cette étape a échoué&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -3967,7 +3967,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>Ready, as far as it could be checked: %1</source>
-        <translation>Prêt, pour ce qui a pu être vérifié : %1</translation>
+        <translation>Prêt, pour ce qui a pu être vérifié&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -18900,10 +18900,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Arrêter {nodes}. La configuration et la base restent telles quelles.</translation>
     </message>
     <message>
-        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
-        <translation>La bascule ne fait que renommer. L’ancien programme reste dans {stage}. Configuration, données, journaux et plugins ne sont pas touchés.</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>Ce n’est terminé que lorsque Rollcall l’a vu sain et conforme au plan.</translation>
     </message>
@@ -21694,11 +21690,11 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>These plugins run here, and may break: {value}.</source>
-        <translation>Ces plugins tournent ici et risquent de ne plus fonctionner : {value}.</translation>
+        <translation>Ces plugins tournent ici et risquent de ne plus fonctionner&#xa0;: {value}.</translation>
     </message>
     <message>
         <source>The vendor&apos;s notes warn of: {value}.</source>
-        <translation>Les notes de l’éditeur mettent en garde contre : {value}.</translation>
+        <translation>Les notes de l’éditeur mettent en garde contre&#xa0;: {value}.</translation>
     </message>
     <message>
         <source>{problem} Fix this critical problem first, unless this is its cure.</source>
@@ -21778,7 +21774,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>For {nodes}, with these values:</source>
-        <translation>Pour {nodes}, avec ces valeurs :</translation>
+        <translation>Pour {nodes}, avec ces valeurs&#xa0;:</translation>
     </message>
     <message>
         <source>{version} is out.</source>
@@ -21883,6 +21879,26 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
         <translation>Remplace les fichiers envoyés, les plugins et les paramètres, et conserve les précédents.</translation>
+    </message>
+    <message>
+        <source>Applies any migrations to the database.</source>
+        <translation>Applique les éventuelles migrations à la base de données.</translation>
+    </message>
+    <message>
+        <source>Blocks logins to the database meanwhile.</source>
+        <translation>Bloque entre-temps les connexions à la base de données.</translation>
+    </message>
+    <message>
+        <source>Blocks the start of the service meanwhile.</source>
+        <translation>Empêche entre-temps le démarrage du service.</translation>
+    </message>
+    <message>
+        <source>Stops the old primary, and marks it as a standby.</source>
+        <translation>Arrête l’ancien serveur primaire et le marque comme serveur de secours.</translation>
+    </message>
+    <message>
+        <source>Systemd cannot start the service meanwhile. The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>Entre-temps, systemd ne peut pas démarrer le service. La bascule ne fait que renommer. L’ancien programme reste dans {stage}. Configuration, données, journaux et plugins ne sont pas touchés.</translation>
     </message>
 </context>
 <context>
@@ -24939,6 +24955,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>&amp;Done</source>
         <translation>&amp;Terminé</translation>
+    </message>
+    <message>
+        <source>The plan has changed since its review began.</source>
+        <translation>Le plan a changé depuis le début de sa relecture.</translation>
     </message>
 </context>
 <context>

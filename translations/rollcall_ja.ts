@@ -18678,10 +18678,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{nodes} を停止します。設定とデータベースはそのままです。</translation>
     </message>
     <message>
-        <source>The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
-        <translation>切り替えは名前の変更だけです。旧プログラムは {stage} に残ります。設定、データ、ログ、プラグインには触れません。</translation>
-    </message>
-    <message>
         <source>This is done only when Rollcall has seen it healthy, and as planned.</source>
         <translation>正常で計画どおりであることを Rollcall が確認した時点で完了します。</translation>
     </message>
@@ -21642,6 +21638,26 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Replaces the uploads, plugins and settings, and keeps what it replaces.</source>
         <translation>アップロード、プラグイン、設定を置き換え、元のものは残します。</translation>
+    </message>
+    <message>
+        <source>Applies any migrations to the database.</source>
+        <translation>マイグレーションがあれば、データベースに適用します。</translation>
+    </message>
+    <message>
+        <source>Blocks logins to the database meanwhile.</source>
+        <translation>作業中はデータベースへのログインを拒否します。</translation>
+    </message>
+    <message>
+        <source>Blocks the start of the service meanwhile.</source>
+        <translation>作業中はサービスを起動できないようにします。</translation>
+    </message>
+    <message>
+        <source>Stops the old primary, and marks it as a standby.</source>
+        <translation>旧プライマリを停止し、スタンバイとして設定します。</translation>
+    </message>
+    <message>
+        <source>Systemd cannot start the service meanwhile. The switch only renames. The old program is kept in {stage}. Configuration, data, logs and plugins are not touched.</source>
+        <translation>作業中、systemd はサービスを起動できません。切り替えは名前の変更だけです。旧プログラムは {stage} に残ります。設定、データ、ログ、プラグインには触れません。</translation>
     </message>
 </context>
 <context>
@@ -24687,6 +24703,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>&amp;Done</source>
         <translation>完了(&amp;D)</translation>
+    </message>
+    <message>
+        <source>The plan has changed since its review began.</source>
+        <translation>確認を始めた後にプランが変わりました。</translation>
     </message>
 </context>
 <context>

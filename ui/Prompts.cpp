@@ -198,6 +198,7 @@ void DialogPrompts::askReason(QWidget *parent, const Confirmation &question, con
     field->setPlaceholderText(hint);
     field->setAccessibleName(hint);
     field->setMaxLength(1000);
+    field->setMinimumWidth(field->fontMetrics().averageCharWidth() * 60);
     field->setEchoMode(question.isSecret ? QLineEdit::Password : QLineEdit::Normal);
     dialog->layout()->addWidget(field);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);

@@ -42,7 +42,7 @@ bool GuideFollow::askForPassword()
         m_hidden = std::make_unique<HiddenTyping>();
         for (const GuideText &detail : stop()->advice.details)
             m_printer->say(detail.english());
-        m_printer->say(u"Type the password. It is not shown, and is kept only until this command ends."_s);
+        m_printer->say(u"Type the password, or Enter alone to leave it. It is not shown, and not stored."_s);
     }
     return m_hidden != nullptr;
 }

@@ -38,6 +38,9 @@ QString versionAdvice(const ClusterState &state, const ProcedureKind &kind, cons
         return u"no node reports its version, so none can be recommended"_s;
     if (const std::optional<Version> highest = halfDoneVersion(input))
         return u"only some nodes run %1; to bring the others there, add --to %1"_s.arg(highest->toString());
+    if (needsInterruption(data, input))
+        return u"this cluster runs %1, from which no rolling way is known; use upgrade-with-downtime"_s.arg(
+            running->toString());
     const std::vector<PlanStage> way = recommendedWay(data, input);
     const std::optional<Version> next = way.empty() ? nextRelease(data, *running) : way.front().version;
     const QString runs = u"this cluster runs "_s + running->toString();
@@ -380,6 +383,8 @@ void GuideCommand::finish()
             return fail(written.error());
         if (!m_invocation.isQuiet)
             complain(m_terminal.errors, u"wrote the scripts; begin with %1/README"_s.arg(m_wish.scripts));
+    } else if (!m_wish.scripts.isEmpty()) {
+        complain(m_terminal.errors, u"no scripts were written, because the plan has no steps"_s);
     }
     if (!follows || !steps)
         return end(static_cast<int>(prepared.decision));
@@ -392,7 +397,10 @@ void GuideCommand::meet(const OtherProcedure &other, const ProcedureRequest &wan
 {
     const QString explanation = other.explanation(clusterArgument(), Wording().language());
     const bool isSame = other.request.procedure == wanted.procedure && other.request.to == wanted.to &&
-                        other.request.node == wanted.node;
+                        other.request.node == wanted.node && other.request.keys == wanted.keys &&
+                        std::ranges::all_of(wanted.values.keys(), [&](const QString &key) {
+                            return other.request.values.value(key) == wanted.values.value(key);
+                        });
     if (other.isRunning || !isSame || m_invocation.isJson || m_invocation.isQuiet)
         return refuse(explanation);
     complainInLines(m_terminal.errors, explanation);

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <optional>
-#include <termios.h>
+#include <memory>
+
+struct termios;
 
 namespace rollcall {
 
@@ -17,7 +18,7 @@ public:
     HiddenTyping &operator=(const HiddenTyping &) = delete;
 
 private:
-    std::optional<termios> m_before;
+    std::unique_ptr<termios> m_before;
 };
 
 } // namespace rollcall

@@ -187,8 +187,10 @@ void GuidePage::makeFooter()
         QApplication::clipboard()->setText(guide_sections::report(session()->rollout(), m_guide.utc()).text);
         Q_EMIT announced(tr("Copied the summary."));
     });
-    m_failed = add(tr("It Failed"), u"guideFailed"_s, tr("Pauses, and shows what has changed and the ways on"),
-                   [this] { m_dialogs.act({ProcedureAction::Kind::Fail}); });
+    m_failed = add(tr("It Failed"), u"guideFailed"_s, tr("Pauses, and shows what has changed and the ways on"), [this] {
+        m_dialogs.act({ProcedureAction::Kind::Fail});
+        focusPrimary();
+    });
     m_close = add(tr("&Done"), u"guideClose"_s, tr("Close this report. The journal is kept."),
                   [this] { m_guide.close(m_cluster); });
     for (QPushButton *button : {m_start, m_run, m_close})
@@ -467,9 +469,14 @@ void GuidePage::showPlan()
     m_form->setRehearsal(m_guide.isRehearsal(m_cluster));
     m_releases->setProduct(m_draft.isUpgrade() ? state.file->product : QString());
     const QString objection = m_draft.objection();
-    if (!objection.isEmpty() && m_draft.prepared() && m_draft.decision() == Plan::Decision::Refuse)
-        closeReview(); // the plan that it shows no longer holds
     const bool isBadTime = m_draft.reason(PlanReason::Kind::NotNow) != nullptr;
+    if (!m_review) {
+        m_reviewed = {state.file, m_draft.decision(), isBadTime};
+    } else if (m_draft.prepared() && (state.file != m_reviewed.file || m_draft.decision() > m_reviewed.decision ||
+                                      (isBadTime && !m_reviewed.isBadTime))) {
+        closeReview();
+        Q_EMIT announced(tr("The plan has changed since its review began."));
+    }
     const bool mayRun = m_guide.mayRun(m_cluster, m_draft.steps());
     const QString noLogins = tr("To run the steps, Rollcall needs ssh logins. Add them in Setup.");
     if (m_draft.reason(PlanReason::Kind::NothingToDo))

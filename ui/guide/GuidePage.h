@@ -88,6 +88,12 @@ private:
     QVBoxLayout *m_body;
     RepeatGuard *m_guard;
     SheetColumn *m_column;
+    struct
+    {
+        std::shared_ptr<const ClusterFile> file;
+        Plan::Decision decision = {};
+        bool isBadTime = false;
+    } m_reviewed;                   ///< the plan as it stood when its review began
     ReviewView *m_review = nullptr; ///< in place of the column; null: no go-ahead is being asked for
     Stepper *m_stepper = nullptr;
     RunMap *m_map = nullptr; ///< in place of the stepper, while a run goes on by itself

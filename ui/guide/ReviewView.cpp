@@ -83,6 +83,7 @@ ReviewView::ReviewView(const Theme &theme, Review review, QWidget *parent)
         new Label(theme, Label::Role::Muted, tr("Type %1 to confirm").arg(Wording::plain(question.typed)), this);
     prompt->setWordWrap(false);
     m_name->setObjectName(u"reviewName"_s);
+    m_name->setFixedWidth(theme.unit(22));
     m_name->setAccessibleName(prompt->text());
     buttons->addWidget(back);
     buttons->addWidget(save);
@@ -161,12 +162,16 @@ std::vector<GuideSection> ReviewView::remarks() const
         for (const QString &line : lines)
             section.rows.push_back({.text = line});
     };
+    if (m_review.listing.isRehearsal)
+        add({}, {m_review.listing.lead});
     for (const Prompts::Confirmation::Section &each : m_review.question.sections)
         add(each.heading, each.lines);
     for (const RunListing::Remark &each : m_review.listing.remarks)
         add(each.heading, each.lines);
-    add(tr("How a run works"), {m_review.listing.lead});
-    sections.back().isFolded = sections.size() > 1;
+    if (!m_review.listing.isRehearsal) {
+        add(tr("How a run works"), {m_review.listing.lead});
+        sections.back().isFolded = sections.size() > 1;
+    }
     if (const RunListing::Step &logins = m_review.listing.logins; !logins.scripts.empty())
         sections.push_back(
             {.id = u"logins"_s, .heading = logins.title, .rows = rowsOfScripts(logins), .isFolded = true});

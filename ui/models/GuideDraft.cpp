@@ -68,6 +68,7 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std:
         m_prepared.reset();
         m_done.clear();
         m_isVersionChosen = false;
+        m_wayChosenFor.reset();
     }
     m_request.trial = std::move(trial);
     m_request.rollbacks = std::move(rollbacks);
@@ -112,6 +113,9 @@ std::vector<VersionOffer> GuideDraft::offers() const
 void GuideDraft::chooseDefaults()
 {
     if (request().kind().isRollingUpgrade() && isSingleServer(*m_state)) // known only once it has answered
+        setProcedure(UpgradeWithDowntime);
+    if (request().kind().isRollingUpgrade() && !m_isVersionChosen && !m_halfDone && upgrades() &&
+        std::exchange(m_wayChosenFor, m_running) != m_running && needsInterruption(*upgrades(), fromCluster(*m_state)))
         setProcedure(UpgradeWithDowntime);
     if (request().kind().disablesPlugin() && !m_isPluginChosen) {
         const PluginSearch search = PluginSearch::of(*m_state, {}, m_request.changes, m_request.times);

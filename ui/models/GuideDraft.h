@@ -156,9 +156,10 @@ private:
     ClusterStatePtr m_state;
     std::optional<Version> m_running; ///< the lowest version of all nodes in m_state
     std::optional<Version> m_halfDone;
-    bool m_isVersionChosen = false; ///< by the user; until then it follows the cluster
-    bool m_isPluginChosen = false;  ///< likewise
-    QString m_product;              ///< of m_rules
+    bool m_isVersionChosen = false;        ///< by the user; until then it follows the cluster
+    std::optional<Version> m_wayChosenFor; ///< once for each running version, so that the user can choose another
+    bool m_isPluginChosen = false;         ///< likewise
+    QString m_product;                     ///< of m_rules
     std::shared_ptr<const GuideRules> m_rules;
     GuideRequest m_request;
     /// Always for this cluster and procedure, but for a large cluster it may lag behind the other choices.

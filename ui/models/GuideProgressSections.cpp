@@ -146,7 +146,7 @@ GuideSummary summary(const GuideController &session, const ClusterState &cluster
                 GuideProgress::tr("This step has failed: %1").arg(guide_words::text(state.current()->title)),
                 guide_words::text(usersNow(rollout))};
     if (const RunStop *stop = session.stop(); stop && !state.isPaused) {
-        const bool isBad = stop->kind < RunStop::Kind::Cleared;
+        const bool isBad = stop->kind < RunStop::Kind::Cleared && stop->needPassword.isEmpty();
         const QString reason =
             guide_words::text(stop->kind == RunStop::Kind::Question ? state.plan->title : stop->advice.headline);
         return {isBad ? GuideMark::Bad : GuideMark::Warning,

@@ -251,15 +251,16 @@ void Site::judgeServices(Plan &plan) const
 void Site::judge(Plan &plan, const ProcedurePlan &steps) const
 {
     QStringList unread;
+    QStringList askPassword;
     for (const Host &host : m_hosts) {
         const TargetSettings &node = *host.node;
         const Installation &seen = host.seen();
         const Reliance needs = needsOf(steps, node);
         refuseUnstartable(plan, steps, node, *host.facts);
-        if (needs.hasSudo && (seen.isDockerRootless || seen.isSudoRefused))
-            addReason(plan, {PlanReason::Kind::NoRoot,
-                             seen.isDockerRootless ? PlanReason::Weight::Refusal : PlanReason::Weight::Warning,
-                             {{u"node"_s, node.name}}});
+        if (needs.hasSudo && seen.isDockerRootless)
+            addReason(plan, {PlanReason::Kind::NoRoot, PlanReason::Weight::Refusal, {{u"node"_s, node.name}}});
+        else if (needs.hasSudo && seen.isSudoRefused)
+            askPassword << node.name;
         refuseMismatch(plan, node, *host.facts, host.written, needs);
         if (!needs.hasRelease || findReason(plan, PlanReason::Kind::Untried))
             continue;
@@ -268,6 +269,9 @@ void Site::judge(Plan &plan, const ProcedurePlan &steps) const
         if (const HostDisk *disk = host.facts->diskOf(node.install.path))
             warnOfRoom(plan, node.name, node.install.path, seen.programMiB, disk->freeMiB);
     }
+    if (!askPassword.isEmpty())
+        addReason(plan,
+                  {PlanReason::Kind::NoRoot, PlanReason::Weight::Warning, {{u"node"_s, askPassword.join(u", "_s)}}});
     if (steps.step(PlanTrait::CopiesDatabase) && !findReason(plan, PlanReason::Kind::Untried))
         judgeDump(plan, steps, unread.isEmpty());
     if (!unread.isEmpty())

@@ -57,6 +57,17 @@ std::vector<PlanStage> recommendedWay(const UpgradeData &data, PlanInput input)
     return path.empty() ? std::vector<PlanStage>{{input.to}} : path;
 }
 
+bool needsInterruption(const UpgradeData &data, PlanInput input)
+{
+    const std::vector<PlanStage> way = recommendedWay(data, input);
+    if (way.empty() || input.way != PlanInput::Way::Rolling)
+        return false;
+    input.to = way.front().version;
+    const bool hasRollingWay = !findReason(makePlan(input, data), PlanReason::Kind::NoPath);
+    input.way = PlanInput::Way::Interruption;
+    return !hasRollingWay && !makePlan(input, data).path.empty();
+}
+
 std::optional<Version> nextRelease(const UpgradeData &data, const Version &running)
 {
     const auto next =

@@ -34,6 +34,8 @@ std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &
                                         const std::vector<PastRollback> &rollbacks = {});
 /// The stages that lead to the recommended version; `input.to` is ignored. Empty if none is recommended.
 std::vector<PlanStage> recommendedWay(const UpgradeData &data, PlanInput input);
+/// Whether only an upgrade with downtime leads to the recommended version, although `input` asks for a rolling one.
+bool needsInterruption(const UpgradeData &data, PlanInput input);
 /// For products whose data has no support dates: the release after the running one, which is within reach with or
 /// without downtime.
 std::optional<Version> nextRelease(const UpgradeData &data, const Version &running);

@@ -71,6 +71,13 @@ OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
     QJsonObject hold = soak::holdOf(state);
     if (hold.isEmpty())
         hold = priorAccountOf(*state.plan).value(u"hold").toObject();
+    // Requests that were counted together with those of the new version say nothing about the old one.
+    const auto isMixed = [&](const Finding &finding) {
+        return isOfActivity(finding.code) && std::ranges::any_of(cluster.targets, [&](const TargetStatePtr &node) {
+                   return withoutEdition(node->version) == state.plan->request.to && node->settings.isNode() &&
+                          (finding.targets.empty() || std::ranges::contains(finding.targets, node->id));
+               });
+    };
     OldNodes old;
     for (const TargetStatePtr &node : cluster.targets) {
         const QString &name = node->settings.name;
@@ -83,10 +90,12 @@ OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
                    (finding.severity >= Severity::Warning || isOfActivity(finding.code)) &&
                    (finding.targets.empty() || std::ranges::count(finding.targets, node->id) > 0);
         };
-        if (std::ranges::any_of(cluster.findings, isTrouble) ||
+        if (std::ranges::any_of(cluster.findings,
+                                [&](const Finding &each) { return isTrouble(each) && !isMixed(each); }) ||
             (hold.contains(u"ofOld") && hold.value(u"on").toArray().contains(name)))
             old.troubled.append(name);
-        else if (evaluateGate({.kind = GateKind::Healthy, .nodes = {name}}, cluster, {}).holds())
+        else if (std::ranges::none_of(cluster.findings, isTrouble) &&
+                 evaluateGate({.kind = GateKind::Healthy, .nodes = {name}}, cluster, {}).holds())
             old.healthy.append(name);
     }
     return old;

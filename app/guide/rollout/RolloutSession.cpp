@@ -187,8 +187,6 @@ void RolloutSession::run(RunScope shown)
 void RolloutSession::checkLogins(const std::vector<StepOffer::Command> &checks, LoginCheck::Done done)
 {
     const auto take = [this, done = std::move(done)](std::optional<RunStop> failure) {
-        for (const QString &login : failure ? failure->needPassword : QStringList())
-            m_cluster.passwords->remove(login); // a wrong one that is tried again could lock the account
         if (failure && !m_options.asksForPassword)
             failure->needPassword.clear();
         done(std::move(failure));

@@ -104,7 +104,7 @@ bool StepOffer::needsApi() const
     return std::ranges::any_of(commands, [](const Command &each) { return !api::nodeOf(each.remote.login).isEmpty(); });
 }
 
-StepRunner::StepRunner(Rollout &rollout, Clock &clock, api::Post post, const SudoPasswords *passwords)
+StepRunner::StepRunner(Rollout &rollout, Clock &clock, api::Post post, SudoPasswords *passwords)
     : m_rollout(rollout), m_clock(clock), m_post(std::move(post)), m_passwords(passwords)
 {}
 
@@ -291,6 +291,8 @@ void StepRunner::end(RunStatus status, int exitStatus)
     // Whatever the exit status: a pipeline hides the failure of its first part.
     const bool needsPassword = status == RunStatus::Exited && asksForPassword(run.output + m_unsaved);
     run.status = needsPassword ? RunStatus::NeedsPassword : status;
+    if (needsPassword && m_passwords && !m_queue.empty())
+        m_passwords->remove(m_queue.front().remote.login);
     if (status == RunStatus::Exited && exitStatus != 0 && hostLock::refusalIn(run.output + m_unsaved, {}))
         run.status = RunStatus::NotStarted;
     run.exitStatus = run.status == RunStatus::Exited ? exitStatus : 0;

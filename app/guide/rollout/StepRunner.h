@@ -54,7 +54,7 @@ class StepRunner final : public QObject
 
 public:
     /// `rollout`, `clock` and `passwords` must outlive this object.
-    StepRunner(Rollout &rollout, Clock &clock, api::Post post = {}, const SudoPasswords *passwords = nullptr);
+    StepRunner(Rollout &rollout, Clock &clock, api::Post post = {}, SudoPasswords *passwords = nullptr);
 
     /// Call with each state of the watch. Picks up a command that an earlier process left running.
     void observe(const ClusterState &cluster);
@@ -99,7 +99,7 @@ private:
     Rollout &m_rollout;
     Clock &m_clock;
     api::Post m_post;
-    const SudoPasswords *m_passwords;
+    SudoPasswords *m_passwords;
     std::shared_ptr<const ClusterFile> m_file;
     std::deque<StepOffer::Command> m_queue; ///< consented and not done; the first is running
     bool m_isAttended = true;

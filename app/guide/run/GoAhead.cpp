@@ -88,8 +88,11 @@ void GoAhead::goOn()
     if (!m_stop || !m_stop->lasts())
         return;
     const RolloutState &state = m_rollout.state();
-    m_wantsRepeat = m_stop->needsRetry() && m_stop->kind != StopKind::Login && state.phase == RolloutPhase::Working &&
-                    m_stop->step == state.current()->id && m_scope.find(m_stop->step);
+    if (m_stop->kind != StopKind::Login)
+        m_wantsRepeat = m_stop->needsRetry() && state.phase == RolloutPhase::Working &&
+                        m_stop->step == state.current()->id && m_scope.find(m_stop->step);
+    if (!state.runs.empty() && state.runs.back().status == RunStatus::NeedsPassword)
+        m_logins = Logins::Untried; // whose test asks for it
     if (m_wantsRepeat)
         m_rehearsing = m_rehearsed = QString();
     if (m_stop->kind != StopKind::Halted)

@@ -28,8 +28,9 @@ GuideText reasonOf(const ParallelRun::Failure &failure, bool hadPassword)
         {{u"host"_s, failure.command.host}, {u"login"_s, failure.command.remote.login}, {u"why"_s, failure.lastLine}});
 }
 
-std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures, const QStringList &withPassword)
+std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures, SudoPasswords &passwords)
 {
+    const QStringList withPassword = passwords.keys();
     RunStop stop{RunStop::Kind::Login,
                  {guideText(QT_TRANSLATE_NOOP("Wording", "A login failed its test, before any step was run."))}};
     for (const ParallelRun::Failure &failure : failures) {
@@ -42,6 +43,8 @@ std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures
         if (failure.hasRun && asksForPassword(failure.lastLine))
             stop.needPassword << failure.command.remote.login;
     }
+    for (const QString &login : std::as_const(stop.needPassword))
+        passwords.remove(login); // a wrong one that is tried again could lock the account
     if (stop.needPassword.size() < std::ssize(failures))
         stop.needPassword.clear();
     else
@@ -52,10 +55,10 @@ std::optional<RunStop> stopFor(const std::vector<ParallelRun::Failure> &failures
 } // namespace
 
 LoginCheck::LoginCheck(Clock &clock, const RolloutState &state, const std::vector<StepOffer::Command> &checks,
-                       const SudoPasswords &passwords, Done done)
+                       SudoPasswords &passwords, Done done)
     : m_run(clock, withLocks(state, checks), passwords, std::chrono::seconds(30),
-            [done = std::move(done), tried = passwords.keys()](const std::vector<ParallelRun::Failure> &failures) {
-                done(stopFor(failures, tried));
+            [done = std::move(done), &passwords](const std::vector<ParallelRun::Failure> &failures) {
+                done(stopFor(failures, passwords));
             })
 {}
 

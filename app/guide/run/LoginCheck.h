@@ -14,9 +14,9 @@ public:
     /// Called once, from the event loop. Nothing: all of them work.
     using Done = std::function<void(std::optional<RunStop>)>;
 
-    /// `checks` is not empty.
+    /// `checks` is not empty. A password that sudo refuses is removed.
     LoginCheck(Clock &clock, const RolloutState &state, const std::vector<StepOffer::Command> &checks,
-               const SudoPasswords &passwords, Done done);
+               SudoPasswords &passwords, Done done);
 
 private:
     ParallelRun m_run;

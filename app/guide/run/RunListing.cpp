@@ -59,6 +59,8 @@ public:
             const ProcedureStep &step = plan.steps[i];
             stage.steps.push_back(
                 {titleOf({step.id, i + 1, step.title, {}}), step.why.in(m_language), scriptsOf(uses)});
+            if (step.traits.has(PlanTrait::Migrates))
+                effects << QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Applies any migrations to the database."));
         }
         return stage;
     }
@@ -112,7 +114,7 @@ private:
             }
             hosts[at] << (remote.login == RemoteCommand::Here ? QString() : use.command.host);
             m_listed.insert(use.key());
-            if (!parts.effect.isEmpty() && !effects.contains(parts.effect))
+            if (!parts.effect.isEmpty())
                 effects << parts.effect;
         }
         for (std::size_t i = 0; i < scripts.size(); ++i) {
@@ -154,6 +156,7 @@ RunListing RunListing::of(const ProcedurePlan &plan, const RunScope &scope, cons
 {
     Lister lister(language);
     RunListing listing;
+    listing.isRehearsal = scope.isRehearsal;
     listing.lead = lister.say(
         scope.isRehearsal
             ? QT_TRANSLATE_NOOP("Wording", "This is a rehearsal: the built-in cluster acts out each step, and "
@@ -204,6 +207,7 @@ RunListing RunListing::of(const ProcedurePlan &plan, const RunScope &scope, cons
         listing.stages.push_back(lister.stage(turns, plan, scope));
     if (RunListing::Stage held = lister.onHold(scope); !held.steps.empty())
         listing.stages.push_back(std::move(held));
+    lister.effects.removeDuplicates();
     std::ranges::stable_partition(lister.effects, [](const QString &each) { return !each.startsWith("Changes "_L1); });
     for (const QString &effect : std::as_const(lister.effects))
         listing.effects << GuideText{effect}.in(language);

@@ -41,6 +41,7 @@ struct RunListing
     };
 
     QString lead;
+    bool isRehearsal = false;
     QStringList effects; ///< what the scripts replace or delete
     Step logins;         ///< their test, which comes first; it may have no scripts
     std::vector<Stage> stages;

@@ -3,6 +3,7 @@
 #include "guide/run/ScriptExport.h"
 
 #include "guide/gates/GateWording.h"
+#include "guide/plan/PlanTasks.h"
 #include "guide/procedure/ApiRequest.h"
 #include "guide/procedure/Script.h"
 #include "platform/SavedFile.h"
@@ -28,6 +29,10 @@ public:
             "know that the work is planned, so check each condition yourself.\n"
             "To go back, undo the steps that you have begun, from the last to the first. Skip those that a\n"
             "later step has undone already, unless you have undone that one.\n"_s;
+        if (plan.step(PlanTrait::Migrates))
+            m_readme +=
+                u"No script undoes a migration. If the old version then fails, restore the database's backup.\n"_s;
+        m_readme += u"Read the plan too: it has the warnings.\n"_s;
         for (std::size_t i = 0; i < plan.steps.size(); ++i)
             addStep(i);
         files.insert(u"README"_s, m_readme);
@@ -57,6 +62,12 @@ private:
         m_readme += u'\n';
         say(u"%1. %2"_s.arg(index + 1).arg(step.title.english()));
         sayAbout({}, step.why.english());
+        for (const PlanTask &task : tasksAt(m_plan, index)) {
+            sayAbout(u"Task: "_s, task.title + u' ' + task.action);
+            sayAbout(u"  Only for: "_s, task.condition);
+            for (const QString &line : task.sql.split(u'\n'))
+                sayAbout(u"  "_s, line);
+        }
         sayConditions(u"Before: "_s, step.entry);
         addScripts(u"Run"_s, {}, index, step.title, step.commands);
         sayAbout(u"To send: "_s, step.request.english());

@@ -6,6 +6,6 @@
 package='{package}'
 set -eu
 . ./gitlab-package.sh
-if has_apt; then dpkg -r "$package"; else dnf remove -y "$package"; fi
+if has_apt; then dpkg -r "$package"; else rpm -e "$package"; fi
 install_package
 gitlab-ctl reconfigure

@@ -5,5 +5,8 @@ deb='{deb}'
 rpm='{rpm}'
 has_apt() { command -v apt-get >/dev/null; }
 install_package() {
-  if has_apt; then apt-get install -y "$@" "$deb"; else dnf install -y "$rpm"; fi
+  has_apt || { dnf install -y "$rpm"; return; }
+  held=$(apt-mark showhold "${deb%%=*}")
+  apt-get install -y --allow-change-held-packages "$@" "$deb"
+  [ -z "$held" ] || apt-mark hold "$held"
 }

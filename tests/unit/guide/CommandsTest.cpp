@@ -453,6 +453,7 @@ TEST_F(ProxyCommandsTest, TheExportedScriptsUpgradeANodeAndTakeItBack)
     const ProcedurePlan upgrade = plan();
     ASSERT_TRUE(exportScripts(upgrade, path(u"out"_s)));
     EXPECT_FALSE(exportScripts(upgrade, path(u"out"_s))) << "two plans are never mixed";
+    EXPECT_TRUE(content(u"out/README"_s).contains("No script undoes a migration."));
     const auto runFirst = [this](const QString &pattern) { run(u"set -- out/%1.sh; sh \"$1\""_s.arg(pattern)); };
     for (const QString &step : {u"prepare"_s, u"drain"_s, u"stop"_s, u"replace"_s, u"start"_s})
         runFirst(u"*-"_s + step);

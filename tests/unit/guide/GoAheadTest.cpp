@@ -205,6 +205,7 @@ TEST_F(GoAheadTest, TasksThatFallDueInBetweenAreListedBeforehand)
         RunListing::of(plan, RunScope::of(plan, 0, *bench.cluster.last, false).value(), Wording().language());
     EXPECT_TRUE(listing.remarks.back().heading.startsWith(u"The run does not wait for these tasks"));
     EXPECT_TRUE(listing.remarks.back().lines.front().contains(u"let open transactions and dumps finish"));
+    EXPECT_TRUE(listing.effects.contains(u"Applies any migrations to the database."_s));
 }
 
 TEST_F(GoAheadTest, BriefTroubleThatKeepsReturningStopsIt)

@@ -274,6 +274,16 @@ TEST_F(OnHold, OldNodesThatSufferFromTheMigrationCount)
     EXPECT_TRUE(accountForRollback(rollout->state(), *rollout->cluster()).contains(uR"("cause":"Uploads fail)"));
 }
 
+TEST_F(OnHold, FailuresCountedOverBothVersionsAreNotBlamedOnTheOldOne)
+{
+    failUploadsIf(isUpgraded);
+    start(plan(u"upgrade"_s));
+    EXPECT_TRUE(walk().starts_with("app1.soak: Uploads fail on app1"));
+    ClusterState seen = *rollout->cluster();
+    seen.findings = {{Code::ActivityFailing, Severity::Warning, {}, {}, {}}};
+    EXPECT_TRUE(oldVersionEvidence(rollout->state(), seen).isEmpty());
+}
+
 TEST_F(OnHold, WhatFailedBeforeIsNotBlamedOnTheChange)
 {
     failUploadsIf(isUpgraded);

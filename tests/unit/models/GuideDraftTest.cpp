@@ -101,6 +101,18 @@ TEST_F(GuideDraftTest, ASiteFarBehindBeginsWithItsFirstStageAndThenGetsTheNext)
     EXPECT_EQ(draft.request().to, u"10.11.26"_s);
 }
 
+TEST_F(GuideDraftTest, ASiteWithoutARollingWayIsOfferedTheOtherOnce)
+{
+    for (int node = 0; node < 3; ++node)
+        run(node, u"6.6.0"_s);
+    draft.setState(key, cluster.state());
+    EXPECT_EQ(draft.request().procedure, u"upgrade-with-downtime"_s);
+    EXPECT_FALSE(draft.reason(PlanReason::Kind::NoPath));
+    draft.setProcedure(u"upgrade"_s);
+    report({});
+    EXPECT_EQ(draft.request().procedure, u"upgrade"_s);
+}
+
 TEST_F(GuideDraftTest, ProposesTheNewestExtendedReleaseAndPlansIt)
 {
     ASSERT_TRUE(draft.plan());
@@ -189,6 +201,9 @@ TEST_F(GuideDraftTest, AsksAboutPluginsUnlessTheClusterHasNoneOfItsOwn)
     report(automatic, PluginsFact{{bundled, {u"polls"_s, {}, {}, 2}}});
     EXPECT_THAT(section(u"conditions"_s).rows,
                 testing::Contains(testing::Field(&GuideRow::details, testing::Contains(u"Plugins to check: polls"_s))));
+    EXPECT_THAT(draft.outline().warnings,
+                testing::Contains(
+                    testing::Field(&PlanOutline::Line::text, u"These plugins run here, and may break: polls."_s)));
 }
 
 TEST_F(GuideDraftTest, TheVersionOrTheServerSaysWhetherItIsAFipsBuild)

@@ -59,6 +59,17 @@ TEST(SpareCapacity, IsUnknownWithoutCoresOrHistory)
     EXPECT_EQ(spareCapacity({}, 1, {}).text, u"There is no other node to take over"_s);
 }
 
+TEST(ComingUp, SecurityFixesAreNamedUntilEveryNodeHasThem)
+{
+    const test::FakeClock clock;
+    test::ClusterFixture cluster(u"chat"_s, 2, clock);
+    const UpgradeData releases = loadUpgradeData(u"mattermost"_s, {}).value().data;
+    cluster.target(0).version = u"10.11.26"_s;
+    EXPECT_EQ(missingFixes(*cluster.state(), releases, Wording()).value().upgradeTo, u"10.11.26"_s);
+    cluster.target(1).version = u"10.11.26"_s;
+    EXPECT_FALSE(missingFixes(*cluster.state(), releases, Wording()));
+}
+
 TEST(ComingUp, NamesSupportLicenceAndCertificateInOrder)
 {
     const test::FakeClock clock;

@@ -3,8 +3,10 @@
 # shellcheck shell=sh
 # Notes the id of the active configuration. An earlier note gets a number. It can be run again.
 set -eu
+. ./home.sh
 # shellcheck source=query.postgres.sh
 . './query.{driver}.sh'
 trap 'rm -f config-id.part' EXIT
 query 'SELECT Id FROM Configurations WHERE Active' | grep -xE '[a-z0-9]+' >config-id.part
+hand_over config-id.part
 mv --backup=numbered config-id.part config-before.id

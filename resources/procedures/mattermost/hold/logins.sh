@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 # Has PostgreSQL refuse logins over the network, since anybody can start a container.
 # It can be run again. A server that is down is left alone.
+# Effect: Blocks logins to the database meanwhile.
 refused='{refusedDatabase}'
 set -eu
 . ./hold.sh

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
 # Keeps the service from starting, also after a reboot. It can be run again.
+# Effect: Blocks the start of the service meanwhile.
 service='{service}'
 units='{unitFolder}'
 set -eu

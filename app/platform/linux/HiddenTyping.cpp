@@ -4,6 +4,8 @@
 
 #include "platform/Streams.h"
 
+#include <termios.h>
+
 namespace rollcall {
 
 HiddenTyping::HiddenTyping()
@@ -11,7 +13,7 @@ HiddenTyping::HiddenTyping()
     termios mode{};
     if (::tcgetattr(streams::In, &mode) != 0)
         return;
-    m_before = mode;
+    m_before = std::make_unique<termios>(mode);
     mode.c_lflag = (mode.c_lflag & ~tcflag_t{ECHO}) | ECHONL;
     ::tcsetattr(streams::In, TCSAFLUSH, &mode);
 }
@@ -19,7 +21,7 @@ HiddenTyping::HiddenTyping()
 HiddenTyping::~HiddenTyping()
 {
     if (m_before) // half a password must not reach the shell
-        ::tcsetattr(streams::In, TCSAFLUSH, &*m_before);
+        ::tcsetattr(streams::In, TCSAFLUSH, m_before.get());
 }
 
 } // namespace rollcall
