@@ -62,16 +62,6 @@ TimePoint lastReturnOf(const RuleInput &input)
     return last;
 }
 
-/// Whether a node that is back by now was away at that time. It may have failed up to an interval before it was asked.
-bool wasNodeAway(const RuleInput &input, TimePoint at)
-{
-    return std::any_of(input.targets.begin(), input.targets.end(), [at](const TargetInput &target) {
-        const Reachability &reachability = target.facts->reachability;
-        return servesUsers(*target.settings) && target.isLive() && reachability.beganWhileWatched &&
-               at >= reachability.silentSince - target.settings->interval && at < reachability.answersSince;
-    });
-}
-
 Failures failuresOf(const RuleInput &input)
 {
     Failures failures;
@@ -82,13 +72,11 @@ Failures failuresOf(const RuleInput &input)
     const bool wasLongAway =
         own.isLive() && own.beganWhileWatched && own.answersSince - own.silentSince > 4 * input.file->interval;
     for (const ProxyDistribution::Exchange &exchange : input.proxyDistribution->exchanges(MostExchanges)) {
-        // The node was silent, and not the proxy.
-        if (exchange.end == End::Silence && exchange.at < lastReturn)
+        // A node was away, perhaps more than once, so these say nothing about the proxy now.
+        if (exchange.at < lastReturn)
             continue;
         // The whole address was, and has been told as that.
         if (exchange.end == End::Silence && wasLongAway && exchange.at < own.answersSince)
-            continue;
-        if (exchange.end == End::Error && wasNodeAway(input, exchange.at))
             continue;
         failures.share.add(exchange.end != End::Node);
         failures.silences += exchange.end == End::Silence ? 1 : 0;

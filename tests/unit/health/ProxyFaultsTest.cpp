@@ -121,6 +121,24 @@ TEST_F(ProxyFaults, ItsFirstAnswerAfterATotalOutageIsNoNewFault)
     EXPECT_EQ(bench.told(), u"All 3 nodes are healthy on 10.11.2."_s);
 }
 
+TEST_F(ProxyFaults, ARestartDoesNotBringBackTheErrorsOfAnEarlierOutage)
+{
+    for (const int errors : {9, 1}) {
+        bench.elapsed += 60s;
+        bench.down(1, NetFailure::Refused);
+        for (int i = 0; i < errors; ++i)
+            through({.end = End::Error, .status = 502});
+        bench.elapsed += 1s;
+        bench.ping(1);
+        well(1);
+        bench.evaluate();
+        EXPECT_EQ(bench.find(Code::ProxyError), nullptr) << errors;
+    }
+    failing(3);
+    bench.evaluate();
+    EXPECT_NE(bench.find(Code::ProxyError), nullptr);
+}
+
 TEST_F(ProxyFaults, AServerThatIsNoNodeIsAStranger)
 {
     strange(20);
