@@ -27844,6 +27844,10 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <source>How a run works</source>
         <translation>So läuft ein Durchlauf ab</translation>
     </message>
+    <message>
+        <source>In a rehearsal, no command is run.</source>
+        <translation>In einer Übung wird kein Befehl ausgeführt.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SecretDialog</name>

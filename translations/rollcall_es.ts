@@ -27844,6 +27844,10 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <source>How a run works</source>
         <translation>Cómo funciona una ejecución</translation>
     </message>
+    <message>
+        <source>In a rehearsal, no command is run.</source>
+        <translation>En un ensayo no se ejecuta ningún comando.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SecretDialog</name>

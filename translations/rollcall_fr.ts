@@ -24954,7 +24954,7 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     </message>
     <message>
         <source>&amp;Done</source>
-        <translation>&amp;Terminé</translation>
+        <translation>Te&amp;rminé</translation>
     </message>
     <message>
         <source>The plan has changed since its review began.</source>
@@ -27843,6 +27843,10 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>How a run works</source>
         <translation>Déroulement d’une exécution</translation>
+    </message>
+    <message>
+        <source>In a rehearsal, no command is run.</source>
+        <translation>Lors d’une simulation, aucune commande n’est exécutée.</translation>
     </message>
 </context>
 <context>

@@ -27588,6 +27588,10 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <source>How a run works</source>
         <translation>自動実行のしくみ</translation>
     </message>
+    <message>
+        <source>In a rehearsal, no command is run.</source>
+        <translation>リハーサルではコマンドは実行されません。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::SecretDialog</name>

@@ -163,15 +163,13 @@ std::vector<GuideSection> ReviewView::remarks() const
             section.rows.push_back({.text = line});
     };
     if (m_review.listing.isRehearsal)
-        add({}, {m_review.listing.lead});
+        add({}, {tr("In a rehearsal, no command is run.")});
     for (const Prompts::Confirmation::Section &each : m_review.question.sections)
         add(each.heading, each.lines);
     for (const RunListing::Remark &each : m_review.listing.remarks)
         add(each.heading, each.lines);
-    if (!m_review.listing.isRehearsal) {
-        add(tr("How a run works"), {m_review.listing.lead});
-        sections.back().isFolded = sections.size() > 1;
-    }
+    add(tr("How a run works"), {m_review.listing.lead});
+    sections.back().isFolded = sections.size() > 1;
     if (const RunListing::Step &logins = m_review.listing.logins; !logins.scripts.empty())
         sections.push_back(
             {.id = u"logins"_s, .heading = logins.title, .rows = rowsOfScripts(logins), .isFolded = true});

@@ -71,6 +71,7 @@ public:
         RunListing::Stage stage{say(QT_TRANSLATE_NOOP("Wording", "Only on a hold"))};
         for (const RunScope::Step &step : scope.onHold) {
             std::vector<Use> uses;
+            uses.reserve(step.commands.size());
             for (const StepOffer::Command &command : step.commands)
                 uses.push_back({command, {command.host}});
             if (!std::ranges::all_of(uses, [this](const Use &use) { return m_listed.contains(use.key()); }))

@@ -153,7 +153,7 @@ TEST_F(GitLabFacts, OnlyABundledPostgreSqlIsConvertedByThePackage)
         database(u"14.17"_s);
         EXPECT_THAT(to(u"17.11.7"_s), Not(HasSubstr("second copy")));
         EXPECT_FALSE(has(u"check-room"_s));
-        EXPECT_THAT(made.steps->value().steps.front().commands.at(0).run.toStdString(), Not(HasSubstr("gitlab-psql")));
+        EXPECT_THAT(made.steps->value().steps.front().commands.at(0).run.toStdString(), HasSubstr("is_external='yes'"));
         EXPECT_THAT(to(u"18.0.6"_s), HasSubstr("but the server runs 14"));
     }
 }

@@ -69,7 +69,7 @@ TEST(ScriptFiles, ALongValueGoesOnInTheNextLines)
     const CommandBench bench;
     const QString folder = bench.path(u"it's a long name "_s.repeated(8) + u"x"_s.repeated(100));
     const QString command =
-        scriptCommand(u"mattermost/backup/begin.sh"_s, [&folder](const QString &) { return folder; });
+        scriptCommand(u"mattermost/backup/begin.sh"_s, [&folder](const QString &) { return QString(folder); });
     for (const QString &line : command.split(u'\n'))
         EXPECT_LT(line.size(), 100) << qPrintable(line);
     bench.run(command);

@@ -165,7 +165,8 @@ TEST(PodsTest, ComposeProvesAChangeAndCollectsTheDebugLog)
     const ProcedurePlan capture = book.plan(file, {.procedure = u"capture"_s}).value();
     ASSERT_EQ(capture.step(u"collect"_s)->commands.size(), 2U);
     EXPECT_THAT(capture.step(u"collect"_s)->commands.front().run.toStdString(),
-                testing::HasSubstr("cp mattermost:/mattermost/logs/mattermost.log - | tar"));
+                testing::AllOf(testing::HasSubstr("service='mattermost'\ninstall='/mattermost'"),
+                               testing::HasSubstr(R"(compose cp "$service:$install/logs/mattermost.log" -)")));
 }
 
 } // namespace

@@ -58,7 +58,8 @@ TEST_F(BoardPanels, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
     whole.run(1min);
     whole.clusters.publish(whole.key);
     EXPECT_TRUE(waitFor([this] { return text("boardChanges").find("(8 h)") != std::string::npos; }));
-    ASSERT_TRUE(waitFor([this] { return text("comingUp").starts_with("Overdue\nSupport for 10.11 ended"); }));
+    ASSERT_TRUE(waitFor([this] { return text("comingUp").contains("Overdue\nSupport for 10.11 ended"); }));
+    EXPECT_TRUE(text("comingUp").starts_with("Security fixes\n10.11.26 is out."));
     child("comingUp").findChild<QAbstractButton *>(u"to.guide"_s)->click();
     EXPECT_EQ(page(), u"guide"_s);
 }

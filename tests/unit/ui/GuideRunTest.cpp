@@ -113,7 +113,10 @@ TEST_F(GuideRunTest, ItsButtonNeedsTheNameAndEveryAnswer)
 
 TEST_F(GuideRunTest, TheReviewOfAPatchIsShort)
 {
-    review(u"upgrade 10.11.3"_s);
+    for (auto &node : cluster.bench.cluster.nodes)
+        node.version = u"10.11.25"_s;
+    cluster.sweep();
+    review(u"upgrade 10.11.26"_s);
     QStringList texts;
     for (const QLabel *label : openReview(window())->findChildren<QLabel *>())
         texts << (label->isVisible() ? label->text() : QString());
@@ -123,7 +126,9 @@ TEST_F(GuideRunTest, TheReviewOfAPatchIsShort)
     for (int row = 0; row < list->count(); ++row)
         texts << list->item(row)->text();
     const QString all = texts.join(u' ');
-    EXPECT_LE(all.count(QRegularExpression(uR"((?<!\S)\pL)"_s)), 200) << qPrintable(all);
+    const qsizetype words = all.count(QRegularExpression(uR"((?<!\S)\pL)"_s));
+    RecordProperty("words", int(words));
+    EXPECT_LE(words, 200) << qPrintable(all);
 }
 
 TEST_F(GuideRunTest, AStepThatFailedByHandPausesAndShowsTheWaysOn)
@@ -134,13 +139,13 @@ TEST_F(GuideRunTest, AStepThatFailedByHandPausesAndShowsTheWaysOn)
     open();
     EXPECT_TRUE(find<QWidget>(u"guideStepper"_s)->isVisible());
     click(u"guideFailed"_s);
-    EXPECT_EQ(summary(), u"This step has failed: Stop Mattermost on app1"_s);
+    EXPECT_EQ(summary(), u"This step has failed: Replace the software on app1"_s);
     for (const QString &text : {u"Two ways on"_s, u"What has changed so far"_s})
         EXPECT_TRUE(shows(text)) << qPrintable(text);
     EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Try Again"_s);
     click(u"guidePrimary"_s);
     EXPECT_FALSE(cluster.session().state().isPaused);
-    EXPECT_EQ(cluster.step(), u"app1.stop"_s);
+    EXPECT_EQ(cluster.step(), u"app1.replace"_s);
 }
 
 TEST_F(GuideRunTest, AStopShowsTwoWaysOnAndMovesNoButton)
