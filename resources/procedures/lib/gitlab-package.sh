@@ -4,6 +4,7 @@
 deb='{deb}'
 rpm='{rpm}'
 has_apt() { command -v apt-get >/dev/null; }
+# shellcheck disable=SC2120
 install_package() {
   has_apt || { dnf install -y "$rpm"; return; }
   held=$(apt-mark showhold "${deb%%=*}")

@@ -305,12 +305,13 @@ TEST_P(JournalsSince030, AwsTargetsReturnWithTheirSavedPorts)
     const std::vector<ProcedureStep> &steps = rollout.value()->state().plan->steps;
     const auto undrain = std::ranges::find(steps, u"others.undrain"_s, &ProcedureStep::id);
     ASSERT_NE(undrain, steps.end());
-    QStringList script{u"aws() { echo \"$@\"; }"_s};
+    ASSERT_TRUE(QFile::link(u"/bin/echo"_s, files.path() + u"/aws"_s));
+    QStringList script;
     for (const ProcedureCommand &command : undrain->commands)
         script.append(command.run);
 
     QProcess shell;
-    shell.setEnvironment({u"HOME="_s + files.path(), u"PATH=/usr/bin:/bin"_s});
+    shell.setEnvironment({u"HOME="_s + files.path(), u"PATH=%1:/usr/bin:/bin"_s.arg(files.path())});
     shell.start(u"/bin/sh"_s, {u"-c"_s, script.join(u'\n')});
     ASSERT_TRUE(shell.waitForFinished());
     const QStringList calls = QString::fromUtf8(shell.readAll()).split(u'\n').filter(u" register-targets "_s);
