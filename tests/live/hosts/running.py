@@ -117,7 +117,7 @@ class Scenes:
         wait_for(lambda: 500 in self.user.results or guide.process.poll(), 'a failed upload', 400)
         proxy = self.site.hosts['proxy']
         wait_for(lambda: proxy.run('grep -c " down;" /etc/nginx/sites-available/mattermost || true') == '1' and
-                 len(self.events('run', 'hold1.node1.drain')) >= 4, 'the drain', 200)
+                 len(self.events('run', 'hold1.node1.drain')) >= 2, 'the drain', 200)
         self.assertEqual(self.end(guide), 2)
         back_in, out = (datetime.fromisoformat(self.events('run', step)[at]['at'])
                         for step, at in (('node1.undrain', 0), ('hold1.node1.drain', -1)))

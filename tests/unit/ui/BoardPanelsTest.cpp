@@ -27,7 +27,7 @@ TEST_F(BoardPanels, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     whole.run(3min);
     whole.settle();
     EXPECT_TRUE(child("whatHappened").isVisible());
-    ASSERT_TRUE(waitFor([this] { return text("boardChanges").find("· over") != std::string::npos; }));
+    ASSERT_TRUE(waitFor([this] { return text("boardChanges").contains("· over"); }));
     EXPECT_THAT(text("boardChanges"), HasSubstr("app2 was down"));
     for (const MarkedLine *line : child("boardChanges").findChildren<MarkedLine *>())
         EXPECT_EQ(line->mark() == Tone::Over, line->text() == u"app2 was down") << qPrintable(line->text());
@@ -35,21 +35,20 @@ TEST_F(BoardPanels, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     EXPECT_THAT(text("whatHappened"), HasSubstr(" · impact unknown for "));
     child("boardChanges").findChild<QAbstractButton *>(u"to.incidents"_s)->click();
     EXPECT_EQ(page(), u"incidents"_s);
-    EXPECT_TRUE(waitFor([this] { return text("incidentDetails").find("app2") != std::string::npos; }));
+    EXPECT_TRUE(waitFor([this] { return text("incidentDetails").contains("app2"); }));
 }
 
 TEST_F(BoardPanels, TheBoardNamesANodeThatNoOtherCanReplace)
 {
-    ASSERT_TRUE(waitFor([this] { return text("whatHappened").find("If a node fails") != std::string::npos; }));
+    ASSERT_TRUE(waitFor([this] { return text("whatHappened").contains("If a node fails"); }));
     EXPECT_THAT(text("whatHappened"), testing::Not(HasSubstr("No other node")));
     whole.window.reset();
     ClusterFixture &fixture = whole.clusters.fixture(whole.key);
     fixture.file.nodes[2].product = fixture.target(2).settings.product = u"generic"_s;
     fixture.file.nodes[2].name = fixture.target(2).settings.name = u"wiki"_s;
     whole.clusters.publish(whole.key);
-    EXPECT_TRUE(waitFor([this] {
-        return text("whatHappened").find("No other node does the job of wiki\n") != std::string::npos;
-    })) << text("whatHappened");
+    EXPECT_TRUE(waitFor([this] { return text("whatHappened").contains("No other node does the job of wiki\n"); }))
+        << text("whatHappened");
 }
 
 TEST_F(BoardPanels, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
@@ -57,7 +56,7 @@ TEST_F(BoardPanels, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
     whole.maker.pause(8h);
     whole.run(1min);
     whole.clusters.publish(whole.key);
-    EXPECT_TRUE(waitFor([this] { return text("boardChanges").find("(8 h)") != std::string::npos; }));
+    EXPECT_TRUE(waitFor([this] { return text("boardChanges").contains("(8 h)"); }));
     ASSERT_TRUE(waitFor([this] { return text("comingUp").contains("Overdue\nSupport for 10.11 ended"); }));
     EXPECT_TRUE(text("comingUp").starts_with("Security fixes\n10.11.26 is out."));
     child("comingUp").findChild<QAbstractButton *>(u"to.guide"_s)->click();
